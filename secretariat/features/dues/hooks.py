@@ -33,6 +33,7 @@ from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.members.hookspecs import (
     ADD_RATES,
     BEFORE_DELETION,
+    LATER_JOINERS,
     LISTED_PAYMENTS,
     WRITE_OFF_DEBTS,
     ListedPayments,
@@ -83,6 +84,15 @@ def _before_commit(unit: WriteUnit) -> None:
     from secretariat.features.dues.commit_hooks import update_dues_before_commit
 
     update_dues_before_commit(unit)
+
+
+@LATER_JOINERS.implement(FEATURE)
+def _load_later_joiners(session: Session, year: int) -> frozenset[int]:
+    from secretariat.features.association.queries import has_automatic_dues
+    from secretariat.features.dues.queries.enrolments import load_later_joiner_ids
+
+    # Where dues are called, a first call for next year says nothing of when members joined.
+    return load_later_joiner_ids(session, year) if has_automatic_dues(session) else frozenset()
 
 
 @BEFORE_DELETION.implement(FEATURE)

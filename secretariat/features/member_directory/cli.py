@@ -214,7 +214,7 @@ def _echo_persons(app: Application, rows: Sequence[MemberRow]) -> None:
                 format_phone(row.phone_or_mobile) if row.phone_or_mobile else "",
                 row.email,
                 row.category,
-                format_payment_status(row.status, row.balance, currency, row.household_balance),
+                format_payment_status(row.status, row.balance, currency, row.household_balance, row.renewal),
                 *(format_extra_value(row.extra[name]) if name in row.extra else "" for name in field_names),
             )
             for row in rows

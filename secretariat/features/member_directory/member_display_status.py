@@ -61,19 +61,32 @@ def is_state_offered(state: State | MemberStatus, member_kind: MemberKind) -> bo
     return member_kind.has_organisations or state.value not in (State.PROSPECT, State.DISSOLVED)
 
 
-def format_payment_status(status: MemberStatus, balance: Decimal, currency: str, household_balance: Decimal) -> str:
+def format_payment_status(
+    status: MemberStatus, balance: Decimal, currency: str, household_balance: Decimal, renewal: Decimal | None
+) -> str:
     """Format a status as an association of persons reads it: « Payé », « Doit 40,00 € », or the membership state."""
     if status.value in UNPAID_STATUSES:
-        if balance <= 0:
-            return _("Not paid")
-        amount = format_money(balance, currency)
-        if household_balance >= balance:
-            return _("The household owes {amount}", amount=amount)
-        return (
-            _("Owes {amount} with the household", amount=amount)
-            if household_balance
-            else _("Owes {amount}", amount=amount)
-        )
+        debt = _format_debt(balance, household_balance, currency)
+        return debt if renewal is None else _("{debt}, to renew", debt=debt)
+    if status is MemberStatus.TO_RENEW:
+        return format_renewal(renewal, currency)
     if status is MemberStatus.NOT_CALLED:
         return pgettext("dues", "Not requested")
     return pgettext("place", "Paid") if status is MemberStatus.UP_TO_DATE else _(STATUS_LABELS[status])
+
+
+def format_renewal(amount: Decimal | None, currency: str) -> str:
+    """Return « À renouveler », with the amount expected if there is one."""
+    text = _(STATUS_LABELS[MemberStatus.TO_RENEW])
+    return f"{text} ({format_money(amount, currency)})" if amount else text
+
+
+def _format_debt(balance: Decimal, household_balance: Decimal, currency: str) -> str:
+    if balance <= 0:
+        return _("Not paid")
+    amount = format_money(balance, currency)
+    if household_balance >= balance:
+        return _("The household owes {amount}", amount=amount)
+    if household_balance:
+        return _("Owes {amount} with the household", amount=amount)
+    return _("Owes {amount}", amount=amount)

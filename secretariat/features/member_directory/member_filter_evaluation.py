@@ -103,7 +103,7 @@ def get_member_group(row: MemberRow) -> str:
 
 def list_member_groups(row: MemberRow) -> tuple[str, ...]:
     """Return the keys of all filter chips that a row is in: ``get_member_group``, and the two that overlap it."""
-    groups = (get_member_group(row), UNPAID if row.is_unpaid else "", NOT_RENEWED if row.has_not_renewed else "")
+    groups = (get_member_group(row), UNPAID if row.is_unpaid else "", NOT_RENEWED if row.is_to_renew else "")
     return tuple(filter(None, groups))
 
 

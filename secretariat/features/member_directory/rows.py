@@ -42,8 +42,8 @@ class MemberRow:
     ``search_key`` covers all list columns, the notes and the contacts. ``sort_key`` is the name without legal form.
     ``email`` is the address used for mail, possibly a contact's. ``called``, ``paid`` and ``balance`` come from the
     dues status. ``others`` holds the values of ``OTHER_FIELDS``, and ``extra`` the custom fields.
-    ``household`` names all persons of the household. ``has_not_renewed`` is true, in an association of persons,
-    of a member who paid last year and nothing this year.
+    ``household`` names all persons of the household. ``renewal`` is the amount expected from a member who is to
+    renew, or from her household, and None for any other.
     """
 
     id: int
@@ -88,7 +88,7 @@ class MemberRow:
     activities: Mapping[int, str]  # names by id
     discount: Discount | None
     shared_dues: tuple[SharedDue, ...]
-    has_not_renewed: bool
+    renewal: Decimal | None
     search_key: str
 
     @property
@@ -100,6 +100,11 @@ class MemberRow:
     def is_unpaid(self) -> bool:
         """Return whether a current member has dues to pay, overdue or not."""
         return not self.has_left and self.standing in UNPAID_STATUSES
+
+    @property
+    def is_to_renew(self) -> bool:
+        """Return whether a current member is not enrolled for the running season, whatever she owes for others."""
+        return self.renewal is not None
 
     @property
     def phone_or_mobile(self) -> str:

@@ -25,6 +25,9 @@ WRITE_OFF_DEBTS: Hook[Callable[[WriteUnit, int, date, str], None]] = Hook()
 BEFORE_DELETION: Hook[Callable[[WriteUnit, Sequence[int]], None]] = Hook()
 """Remove the rows that the program created by itself for the parties with these ids, which are about to be deleted."""
 
+LATER_JOINERS: Hook[Callable[[Session, int], Collection[int]]] = Hook()
+"""Return the party ids of the members who joined for a later season than the one that starts in this year."""
+
 ADD_TASKS: Hook[Callable[[WriteUnit, int, Sequence[tuple[str, date | None]]], None]] = Hook()
 """Create the tasks, given as (text, due date), that were typed in the form of the party with this id."""
 

@@ -187,8 +187,8 @@ def iter_remark_entries(session: Session, _now: datetime, _today: date) -> Itera
 
 
 def iter_list_suggestions(app: Application) -> Iterator[PaletteSuggestion]:
-    """Yield a command that opens the list of each activity, and each saved list."""
-    for activity_id, name in app.members.activity_names().items():
+    """Yield a command that opens the list of each activity that somebody takes, and each saved list."""
+    for activity_id, name in app.members.taken_activities().items():
         yield PaletteSuggestion(
             title=name, detail=_("Activity"), icon="people", route=ActivityMembersRoute(activity_id)
         )

@@ -77,3 +77,11 @@ def test_history_names_the_activity_and_the_discounts(app: Application, piano: i
         "Réduction ajoutée : 10 % (Bureau, 2026-2027 seulement)",
         "Activité retirée : Piano",
     ]
+
+
+def test_lasting_discount_limited_to_this_season_leaves_the_next_seasons_due(app: Application, piano: int) -> None:
+    party_id = add_pupil(app, discount=Discount(percent=50))
+    app.dues.enrol([party_id], 2027)
+    app.members.bulk_change(BulkChange(party_ids=(party_id,), discount=Discount(percent=50, year=2026)))
+    dues = app.overview.detail(party_id, date(2027, 9, 1)).dues
+    assert {due.year: due.called for due in dues} == {2026: 20, 2027: 40}

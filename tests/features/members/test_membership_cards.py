@@ -7,8 +7,10 @@ from pathlib import Path
 
 from secretariat.application import Application
 from secretariat.core.signed_qr_codes import has_valid_signature
+from secretariat.features.dues.service.record_following import follow_record_changes
 from secretariat.features.members.cards_service import CardsService, build_membership_card
 from secretariat.features.members.commands import AddContact, AddMember, NewContact
+from secretariat.features.members.mutations.bulk_insert import insert_members
 from secretariat.features.members.rules import PartyKind
 from tests.helpers.club import create_club
 from tests.helpers.services.convocations import text_of
@@ -69,3 +71,13 @@ def test_member_who_joins_next_season_gets_only_that_seasons_card(app: Applicati
     )
     assert app.cards.draft().cards == ()
     assert [card.valid_until for card in app.cards.draft(year=2027).cards] == [date(2028, 8, 31)]
+
+
+def test_member_first_enrolled_for_next_season_gets_no_card_for_this_one(app: Application) -> None:
+    member = AddMember(kind=PartyKind.PERSON, last_name="Roy", category_id=create_club(app)["Normal"])
+    today = app.today
+    with app.store.write("") as unit:
+        insert_members(unit, [member], today)
+        follow_record_changes(unit, year=2027)
+    assert app.cards.draft().cards == ()
+    assert len(app.cards.draft(year=2027).cards) == 1

@@ -51,7 +51,8 @@ def load_record_changes(session: Session, row_changes: Sequence[RowChange]) -> R
     for _before, row in _iter_rows(session, row_changes, MemberActivity):
         changes.activities.setdefault(row["party_id"], set()).add(row["activity_id"])
     for before, row in _iter_rows(session, row_changes, MemberDiscount):
-        changes.discounts[row["party_id"]] = (before or {}).get("year", row["year"])
+        # A discount is replaced by a deletion and an insertion, so the first row is the former one.
+        changes.discounts.setdefault(row["party_id"], (before or {}).get("year", row["year"]))
     return changes
 
 

@@ -14,12 +14,10 @@ from sqlalchemy.orm import Session
 from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key_from_normalized, normalize, search_key, town_key
-from secretariat.features.association.queries import load_member_kind
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.household_dues import select_covered
-from secretariat.features.dues.queries.seasons import load_unrenewed_ids
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.member_directory.member_display_status import STATUS_LABELS, compute_member_status
@@ -81,7 +79,6 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
     dues_statuses = load_dues_statuses(session, on)
     households, guardians = load_household_names(session), load_guardian_names(session, on)
     shared_dues = _load_shared_dues(session, on) if households else {}
-    unrenewed_ids = frozenset() if load_member_kind(session).has_organisations else load_unrenewed_ids(session, on)
     folded = cache(normalize)
     town = cache(lambda city: town_key(normalize(city)))
     status = cache(compute_member_status)
@@ -223,7 +220,7 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
                 activities=activities,
                 discount=discounts.get(id_),
                 shared_dues=shared_dues.get(id_, ()),
-                has_not_renewed=id_ in unrenewed_ids,
+                renewal=result.renewal,
                 search_key=key,
             )
         )

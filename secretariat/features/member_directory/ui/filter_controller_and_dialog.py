@@ -18,7 +18,6 @@ from secretariat.features.member_directory.member_filter_evaluation import (
     ALL,
     GROUP,
     LATE,
-    NOT_RENEWED,
     SEARCH,
     UP_TO_DATE,
     FilterFieldType,
@@ -202,7 +201,7 @@ class CriteriaEdit(QWidget):
 def _build_value_choices(subject: MemberFilterField, page: BaseMembersPage) -> dict[str, str]:
     """Return the labels of a choice field's possible values, by criterion value."""
     setting = page.setting
-    unused_states = (ALL, NOT_RENEWED) if setting.member_kind.has_organisations else (ALL, UP_TO_DATE, LATE)
+    unused_states = (ALL,) if setting.member_kind.has_organisations else (ALL, UP_TO_DATE, LATE)
     choices_by_key = {
         GROUP: {state: format_state_chip(state) for state in STATES if state not in unused_states},
         "status": {

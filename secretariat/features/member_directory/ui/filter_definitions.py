@@ -73,7 +73,7 @@ def format_state_chip(state: str) -> str:
         UP_TO_DATE: _("Nothing overdue"),
         LATE: _("Late"),
         UNPAID: _("Not paid"),
-        NOT_RENEWED: _("Have not renewed"),
+        NOT_RENEWED: _("To renew"),
         CANDIDATES: _("Candidates"),
         FORMER: pgettext("members", "Former"),
     }[state]
@@ -115,6 +115,13 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
         used_ids = used_values(key)
         return [(group.id, group.name) for group in candidates if group.id in used_ids]
 
+    def list_activities() -> Iterable[tuple[int, str]]:
+        """List the activities on offer, then those that have ended but are still on a record."""
+        names = dict(setting.activities)
+        for row in all_rows:
+            names.update(row.activities)
+        return names.items()
+
     filters = (
         build_filter(
             "departement",
@@ -122,7 +129,7 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
         ),
         build_filter("college", lambda: used_groups("college", setting.colleges)),
         build_filter("category", lambda: used_groups("category", setting.categories)),
-        build_filter(ACTIVITY, setting.activities.items),
+        build_filter(ACTIVITY, list_activities),
         build_filter(
             "status",
             lambda: (

@@ -19,7 +19,7 @@ STATUS_STYLES: Mapping[MemberStatus, tuple[str, str]] = {
     MemberStatus.DUE: ("info", "wait"),
     MemberStatus.LATE: ("bad", "act"),
     MemberStatus.NOT_CALLED: ("neutral", "none"),
-    MemberStatus.TO_RENEW: ("neutral", "none"),
+    MemberStatus.TO_RENEW: ("neutral", "wait"),
     MemberStatus.NEXT_SEASON: ("neutral", "none"),
     MemberStatus.EXEMPT: ("neutral", "none"),
     MemberStatus.PROSPECT: ("plum", "wait"),
@@ -38,6 +38,8 @@ _DUES: Mapping[MemberStatus, tuple[str, str, str]] = {
     MemberStatus.DUE: (N_("{amount} to come"), "clock", "info"),
     MemberStatus.LATE: (N_("{amount} left"), "alert", "bad"),
     MemberStatus.NOT_CALLED: (N_("not requested"), "clock", "text2"),
+    MemberStatus.TO_RENEW: (N_("{amount} expected"), "clock", "text2"),
+    MemberStatus.NEXT_SEASON: (N_("nothing to pay"), "minus", "text2"),
     MemberStatus.EXEMPT: (N_("nothing to pay"), "checkcircle", "text2"),
     MemberStatus.PROSPECT: (N_("has not asked to join"), "minus", "text2"),
     MemberStatus.CANDIDATE: (N_("after the board’s decision"), "clock", "text2"),
@@ -77,6 +79,8 @@ def format_dues_cell(row: MemberRow, currency: str) -> str:
 
     The column is titled with one year, so an amount that includes other years is marked as a total (DUES-04).
     """
+    if row.status is MemberStatus.TO_RENEW:
+        return _(_DUES[row.status][0], amount=locale_formatting.format_money(row.renewal, currency))
     template = (
         N_("{amount} in total")
         if row.owes_other_years and row.status is not MemberStatus.DUE

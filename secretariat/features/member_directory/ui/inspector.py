@@ -307,7 +307,8 @@ class MemberInspector(Inspector):
         self.composer.set_party(detail.id, detail.name, is_archived=detail.is_archived)
         self.composer.set_contacts(self._contacts)
         self.identity.set_member(member, setting, is_large=self.is_large)
-        can_settle = not setting.member_kind.has_organisations and member.dues_status.standing in UNPAID_STATUSES
+        has_to_pay = member.dues_status.standing in UNPAID_STATUSES or bool(member.dues_status.renewal)
+        can_settle = has_to_pay and not setting.member_kind.has_organisations
         self.paid.setVisible(can_settle)
         self.payment.setVisible(not can_settle)
         self.pinned_box.set_record(record, today, is_large=self.is_large)

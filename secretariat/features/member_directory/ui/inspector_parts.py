@@ -18,7 +18,11 @@ from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
-from secretariat.features.member_directory.member_display_status import format_payment_status
+from secretariat.features.member_directory.member_display_status import (
+    MemberStatus,
+    format_payment_status,
+    format_renewal,
+)
 from secretariat.features.member_directory.rows import (
     AttendedRow,
     FullMemberRecord,
@@ -104,7 +108,7 @@ class MemberHeader(Panel):
         facts_text = " · ".join(part for part in parts if part)
         self._facts.setText(facts_text[:1].upper() + facts_text[1:])
         pills = []
-        if member.status is not None:
+        if member.status is not None and member.status is not MemberStatus.TO_RENEW:
             tone, sign = formatters_and_sort_keys.STATUS_STYLES[member.status]
             status_text = (
                 formatters_and_sort_keys.format_member_status(member.status)
@@ -114,9 +118,15 @@ class MemberHeader(Panel):
                     member.dues_status.balance,
                     setting.currency,
                     sum((due.balance for due in member.dues if due.covered), Decimal(0)),
+                    renewal=None,
                 )
             )
             pills.append(PillSpec(text=status_text, tone=tone, sign=sign))
+        if member.dues_status.renewal is not None:
+            tone, sign = formatters_and_sort_keys.STATUS_STYLES[MemberStatus.TO_RENEW]
+            pills.append(
+                PillSpec(text=format_renewal(member.dues_status.renewal, setting.currency), tone=tone, sign=sign)
+            )
         if membership is not None and membership.scheduled_state is not None:
             coming = membership.scheduled_state
             text = _(

@@ -16,7 +16,7 @@ from secretariat.core.routes import NewPaymentRoute, Route, SavedListRoute
 from secretariat.features.dues.routes import SendRemindersRoute
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.mail.routes import WriteToMembersRoute
-from secretariat.features.member_directory.member_display_status import UNPAID_STATUSES, MemberStatus
+from secretariat.features.member_directory.member_display_status import UNPAID_STATUSES
 from secretariat.features.member_directory.routes import DuplicatesRoute, UnmergeRoute
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.filter_controller_and_dialog import (
@@ -143,7 +143,7 @@ class MemberActions(QObject):
         add_action(pgettext("mail", "Write"), "mail", partial(self.write_to, (row,)))
         if row.standing is DuesStatus.LATE or (row.is_unpaid and not self._has_organisations):
             add_action(pgettext("dues", "Remind"), "send", partial(self.remind, (row,)))
-        if row.is_unpaid or row.status is MemberStatus.NOT_CALLED:
+        if row.is_unpaid or row.renewal:
             add_action(_("Has paid"), "checkcircle", partial(self.mark_paid, (row,)))
             add_action(_("Record another amount…"), "euro", self.record_payment)
         else:

@@ -253,6 +253,7 @@ class MembersPage(BaseMembersPage):
         toolbar.columns_requested.connect(view.show_columns_menu)
         toolbar.new_requested.connect(self.new_record)
         toolbar.reminders_requested.connect(self._remind_listed_members)
+        toolbar.departure_requested.connect(lambda: actions.mark_as_left(view.selected_rows() or self.current_rows()))
         self.model.shown_changed.connect(self._on_visible_rows_changed)
         view.current_changed.connect(self._on_current_row_changed)
         view.selection_count.connect(self.footer_controller.show_selection_count)

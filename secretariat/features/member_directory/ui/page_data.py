@@ -95,11 +95,17 @@ def load_member_page_settings(app: Application, association: AssociationDetail) 
         categories=app.members.categories(),
         colleges=app.members.colleges(),
         domains=app.members.domains(),
-        activities=app.members.activity_names(),
+        activities=_load_offered_activities(app, period.year),
         has_discounts=app.members.has_discounts(),
         extra_fields=app.members.extra_fields(),
         lists=app.members.saved_lists(),
     )
+
+
+def _load_offered_activities(app: Application, year: int) -> dict[int, str]:
+    """Load the names by id of the activities of a season and of the next, which a record also prepares."""
+    activities = (*app.dues.activities(year), *app.dues.activities(year + 1))
+    return {activity.activity_id: activity.name for activity in activities if activity.activity_id is not None}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -119,9 +119,11 @@ def _adapt_columns_to_persons(
             general["status"],
             key="dues",
             title=lambda: pgettext("one year", "Dues"),
-            text=lambda row: format_payment_status(row.status, row.balance, setting().currency, row.household_balance),
-            sort=lambda row: (row.is_unpaid, row.balance, row.status),
-            width=184,
+            text=lambda row: format_payment_status(
+                row.status, row.balance, setting().currency, row.household_balance, row.renewal
+            ),
+            sort=lambda row: (row.is_unpaid, row.balance, row.status, row.renewal or 0),
+            width=208,
         ),
         *(
             replace(general[f"extra.{field.name}"], width=96, min_width=80, max_width=220, stretch=1)

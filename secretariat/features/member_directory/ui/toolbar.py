@@ -33,7 +33,7 @@ from secretariat.ui.widgets.layout_containers import Toolbar
 _DEDICATED_CHIPS = (ACTIVITY, "departement", "college")
 _MAX_CHIP_LENGTH = 22
 # Order in which chips are hidden in a narrow window; their choices move to the « Filtres » menu.
-_HIDE_ORDER = (FORMER, "college", "departement", ACTIVITY, CANDIDATES)
+_HIDE_ORDER = (FORMER, "college", "departement", ACTIVITY, CANDIDATES, NOT_RENEWED)
 
 
 class MembersToolbar(Toolbar):
@@ -52,11 +52,13 @@ class MembersToolbar(Toolbar):
     columns_requested = Signal(QWidget)
     new_requested = Signal()
     reminders_requested = Signal()
+    departure_requested = Signal()
 
     def __init__(self, member_kind: MemberKind = MemberKind.BOTH, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._has_organisations = member_kind.has_organisations
         self._has_candidates = False
+        self._has_renewals = False
         self.filters: dict[str, FieldFilter] = {}
         self.values: dict[str, str] = {}
         self.is_archived = False
@@ -71,11 +73,16 @@ class MembersToolbar(Toolbar):
             on=self.reminders_requested.emit,
             needs=Permission.MONEY,
         )
+        self.departure = button(
+            _("Record departure…"), compact=True, on=self.departure_requested.emit, needs=Permission.COMMON
+        )
         self.chips = ChipBar()
         for key in STATES:
             self.chips.add_state(key, format_state_chip(key), checked=key == ALL)
             if key == UNPAID:
                 self.chips.add_widget(self.remind)
+            elif key == NOT_RENEWED:
+                self.chips.add_widget(self.departure)
         self._separator = divider_line(vertical=True)
         self._separator.setFixedHeight(20)
         self.fields = {
@@ -129,6 +136,8 @@ class MembersToolbar(Toolbar):
         """Update the member counts on the state chips."""
         self.chips.set_counts(counts)
         self._has_candidates = bool(counts.get(CANDIDATES))
+        self._has_renewals = bool(counts.get(NOT_RENEWED))
+        self.departure.setEnabled(self._has_renewals)
         self.remind.setEnabled(bool(counts.get(UNPAID)))
         self.fit()
 
@@ -147,14 +156,14 @@ class MembersToolbar(Toolbar):
 
     def fit(self) -> None:
         """Hide the chips that do not fit the width, least important first, and resize the search field."""
-        hidden = (
-            {UNPAID, NOT_RENEWED}
-            if self._has_organisations
-            else {UP_TO_DATE, LATE, NOT_RENEWED, "departement", "college"}
-        )
+        hidden = {UNPAID, NOT_RENEWED} if self._has_organisations else {UP_TO_DATE, LATE, "departement", "college"}
+        if not self._has_renewals:
+            hidden.add(NOT_RENEWED)
         if not (self._has_organisations or self._has_candidates):
             hidden.add(CANDIDATES)
-        self.remind.setVisible(UNPAID not in hidden or self.chips.current() == UNPAID)
+        state = self.chips.current()
+        self.departure.setVisible(state == NOT_RENEWED)
+        self.remind.setVisible(state == UNPAID or (UNPAID not in hidden and state != NOT_RENEWED))
         if "college" in self.filters and not self.filters["college"].choices:
             hidden.add("college")
         if ACTIVITY not in self.filters or not self.filters[ACTIVITY].choices:
@@ -177,7 +186,7 @@ class MembersToolbar(Toolbar):
         chips = sum(chip.sizeHint().width() + 8 for chip in visible_chips)
         buttons_width = sum(
             widget.sizeHint().width() + 8
-            for widget in (self.remind, self.columns, self.new)
+            for widget in (self.remind, self.departure, self.columns, self.new)
             if widget.isVisibleTo(self)
         )
         return 32 + search_width + 16 + chips + 9 + buttons_width + 8
@@ -214,7 +223,7 @@ class MembersToolbar(Toolbar):
             self._add_choice_actions(menu, self.filters.get(key))
             return menu
         self.lists_requested.emit(menu)
-        for state in (UNPAID, CANDIDATES, FORMER) if self._has_organisations else (NOT_RENEWED, CANDIDATES, FORMER):
+        for state in (UNPAID, NOT_RENEWED, CANDIDATES, FORMER):
             is_useful = state != CANDIDATES or self._has_organisations or self._has_candidates
             if is_useful and not self.chips.chip(state).isVisibleTo(self):
                 action = menu.addAction(format_state_chip(state))

@@ -14,6 +14,7 @@ from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.features.association.queries import load_association_detail, load_code_reader, load_logo
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MembershipPeriod, compute_membership_period
+from secretariat.features.members.hookspecs import LATER_JOINERS
 from secretariat.features.members.models import Category, College, ContactRole, Membership, Party
 from secretariat.features.members.queries import iter_ranked_contacts, load_former_numbers, select_current_memberships
 from secretariat.features.members.queries.former_identities import load_former_identities
@@ -78,6 +79,7 @@ def load_cards_draft(
 ) -> CardsDraft:
     """Load the cards of all active members, or of ``party_ids``, for the membership year of a date.
 
+    Those who join for a later year get none.
     With ``with_contacts``, each contact of an organisation gets a card instead.
     """
     association = load_association_detail(session)
@@ -102,6 +104,8 @@ def _load_card_rows(
         .order_by(Party.sort_key, Membership.number, Membership.id)
     )
     people = load_card_contacts(session)
+    year = compute_membership_period(association.year_kind, association.year_start_month, day).year
+    later_ids = {party_id for load in LATER_JOINERS.all() for party_id in load(session, year)}
     rows: list[CardRow] = []
     for membership, name, category, college in session.execute(query):
         if party_ids is not None and membership.party_id not in party_ids:
@@ -110,7 +114,7 @@ def _load_card_rows(
         period: MembershipPeriod = compute_membership_period(
             association.year_kind, association.year_start_month, day, membership.joined_on
         )
-        if membership.joined_on is not None and membership.joined_on > period.ends_on:
+        if membership.party_id in later_ids or (membership.joined_on or date.min) > period.ends_on:
             continue
         holders = [(contact.format_card_number(membership.number), contact.name) for contact in contacts]
         if not with_contacts or not holders:

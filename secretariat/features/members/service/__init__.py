@@ -36,7 +36,7 @@ from secretariat.features.members.mutations.edit_member import (
 )
 from secretariat.features.members.mutations.households import group_into_household, remove_from_household, set_guardian
 from secretariat.features.members.queries.addressees import load_active_member_ids, load_addressees, load_payer_rows
-from secretariat.features.members.queries.dues_options import load_activity_names, load_current_discounts
+from secretariat.features.members.queries.dues_options import load_current_discounts, load_taken_activities
 from secretariat.features.members.queries.duplicates import (
     find_duplicate_members,
     load_merge_survivors,
@@ -82,7 +82,6 @@ class MembersService(
     categories = query_method(queries.load_categories)
     colleges = query_method(queries.load_colleges)
     domains = query_method(queries.load_domains)
-    activity_names = query_method(load_activity_names)
     picker_rows = query_method(load_payer_rows)
     active_ids = query_method(load_active_member_ids)
     survivors = query_method(load_merge_survivors)
@@ -97,6 +96,11 @@ class MembersService(
         """Return the name and addresses to which each of these members' mail goes today, by party id."""
         with self._store.read() as unit:
             return load_addressees(unit.session, self._today(unit), party_ids=party_ids)
+
+    def taken_activities(self) -> dict[int, str]:
+        """Return the names by id of the activities that are on a record."""
+        with self._store.read() as unit:
+            return {id_: name for names in load_taken_activities(unit.session).values() for id_, name in names.items()}
 
     def has_discounts(self) -> bool:
         """Return whether any member has a discount that is not over."""

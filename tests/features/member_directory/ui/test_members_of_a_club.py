@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import csv
-from datetime import date, timedelta
+from datetime import date
+from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +17,7 @@ from secretariat import bootstrap
 from secretariat.core.routes import MemberRoute, MembersRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.idempotency import RetryableOperation
+from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.bulk_edit_dialogs import BulkEditDialog
@@ -23,7 +25,6 @@ from secretariat.features.member_directory.ui.edit_conflict_dialog import Member
 from secretariat.features.member_directory.ui.list_totals_text import format_member_totals
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.members.commands import AddMember, BulkChange, NewAddress, NewGuardian, SaveCustomField
-from secretariat.features.members.models import Activity
 from secretariat.features.members.routes import ActivityMembersRoute
 from secretariat.features.members.rules import AddressKind, PartyKind
 from secretariat.features.members.rules.discounts import Discount
@@ -209,14 +210,6 @@ def test_the_footer_counts_the_dues_of_a_household_once(club: MembersPage) -> No
     assert format_member_totals([find_row(club, "Michel")], "EUR", club.setting.member_kind)[0].startswith("65,00")
 
 
-def test_those_who_paid_last_season_and_not_this_one_have_not_renewed(club: MembersPage) -> None:
-    app = club.app
-    app.dues.mark_paid([find_row(club, "Annie").id], PaymentMethod.CHEQUE, app.today)
-    next_season = app.association.period().ends_on + timedelta(days=1)
-    assert [row.first_name for row in app.overview.rows(next_season) if row.has_not_renewed] == ["Annie"]
-    assert "N’ont pas renouvelé" in [action.text() for action in club.toolbar.build_chip_menu("").actions()]
-
-
 def test_the_export_names_household_and_guardian_and_has_no_company_column(club: MembersPage, tmp_path: Path) -> None:
     club.app.members.group_into_household([find_row(club, name).id for name in ("Annie", "Michel")])
     club.app.overview.export_members(
@@ -240,10 +233,9 @@ def test_an_adult_housemate_is_proposed_as_guardian(club: MembersPage) -> None:
 
 
 def add_activities(page: MembersPage) -> tuple[int, ...]:
-    with page.app.store.write("") as unit:
-        ids = tuple(unit.add(Activity(name=name)).id for name in ("Piano", "Solfège"))
+    page.app.dues.save_activities([PricedActivity(name=name, amount=Decimal(100)) for name in ("Piano", "Solfège")])
     wait(page)
-    return ids
+    return tuple(page.setting.activities)
 
 
 def test_a_club_without_activities_or_discounts_sees_neither(club: MembersPage) -> None:
