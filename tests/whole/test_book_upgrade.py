@@ -32,6 +32,7 @@ _NUMBERS = {
     PostingTarget(TargetKind.VAT): "445710",
     PostingTarget(TargetKind.UNKNOWN_CREDIT): "471000",
     PostingTarget(TargetKind.DEFERRED_INCOME): "487000",
+    PostingTarget(TargetKind.ADVANCE_DUES): "487000",
 }
 Upgraded = tuple[Application, dict[str, Any]]
 

@@ -85,6 +85,8 @@ class _FactExtractor:
             yield _Fact(row.called_on, (row.id, row.due_on))
         if row.called_on > self._until:
             yield _Fact(self._prepayment_dates.get(row.id), subject)
+            if row.kind == ReceivableKind.DUE and row.id in self._prepayment_dates:  # its advance ends on that day
+                yield _Fact(row.earned_on or row.starts_on, row.id)
 
     def iter_adjustment_facts(self, row: Any) -> Iterator[_Fact]:
         yield _Fact(row.noted_on, (row.receivable_id, row.kind, row.amount, row.is_automatic))

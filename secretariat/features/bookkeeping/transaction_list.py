@@ -16,7 +16,7 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
 from secretariat.db.attachments import read_attachment_file
 from secretariat.db.column_types import Cents
-from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.bookkeeping.transaction_rows import (
     VAT_ROW_ID,
@@ -46,7 +46,7 @@ from secretariat.features.finance.queries.accounts import (
     load_default_account_id,
 )
 from secretariat.features.finance.queries.allocations import is_booked, select_splits
-from secretariat.features.finance.queries.entries import load_accounting_basis, load_entries
+from secretariat.features.finance.queries.entries import load_accounting_basis, load_entries, load_money_held
 from secretariat.features.finance.queries.receivables import load_receivable_rows
 from secretariat.features.finance.queries.transactions import load_transaction_rows
 from secretariat.features.finance.routes import TransactionsRoute
@@ -66,6 +66,7 @@ from secretariat.features.finance.rules import (
     ReceivableKind,
 )
 from secretariat.features.finance.rules.entries import TargetKind
+from secretariat.features.finance.rules.periods import DAY
 from secretariat.features.finance.service import FinanceService, record_transaction
 from secretariat.features.members.models import Party
 from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup
@@ -73,13 +74,21 @@ from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchG
 _Sides = Mapping[int | None, CategoryKind]
 
 
-def load_book_listing(session: Session, chosen: TransactionFilter) -> BookListing:
+def load_book_listing(session: Session, chosen: TransactionFilter, today: date) -> BookListing:
     """Load the lines that match a filter, latest first."""
     sides: _Sides = {category.id: category.kind for category in load_category_rows(session)}
     lines = tuple(
         BookLine(row.id, row.search_key, row, *_divide_share(row, chosen, sides))
         for row in load_transaction_rows(session, chosen)
     )
+    if chosen == TransactionFilter(first_on=chosen.first_on, last_on=chosen.last_on, basis=chosen.basis):
+        # Like the report, stop today: an advance is no income until its season has really started.
+        return BookListing(
+            lines=lines,
+            cleared_balance=None,
+            held_at_start=load_money_held(session, min(chosen.first_on - DAY, today)) if chosen.first_on else ZERO,
+            held_at_end=load_money_held(session, min(chosen.last_on or today, today)),
+        )
     account = None if chosen.account_id is None else session.get(Account, chosen.account_id)
     cleared_balance = (
         _load_cleared_balance(session, account.id) if account and account.kind is not AccountKind.CHEQUES else None
@@ -163,7 +172,9 @@ def read_receipt_file(path: Path) -> ReceiptFile:
 
 
 class TransactionListService(BaseService):
-    listing = query_method(load_book_listing)
+    def listing(self, chosen: TransactionFilter) -> BookListing:
+        with self._store.read() as unit:
+            return load_book_listing(unit.session, chosen, self._today(unit))
 
     def overview(self) -> BookOverview:
         with self._store.read() as unit:

@@ -32,10 +32,15 @@ class BookLine:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BookListing:
-    """Hold the lines that match a filter; ``cleared_balance`` is None unless the filter names an account to tick."""
+    """Hold the lines that match a filter; ``cleared_balance`` is None unless the filter names an account to tick.
+
+    The credits and advance dues held at both ends of the period are given only if the filter has nothing but dates.
+    """
 
     lines: tuple[BookLine, ...]
     cleared_balance: Decimal | None
+    held_at_start: Decimal = ZERO
+    held_at_end: Decimal = ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -90,7 +90,7 @@ def print_report(context: CommandContext, arguments: Any) -> None:
     if arguments.json:
         echo_json(_build_report_json(report))
         return
-    for line in (format_report_title(report), format_report_dates(report), describe_basis(report.basis)):
+    for line in (format_report_title(report), format_report_dates(report), describe_basis(report)):
         echo(line)
     for table in build_printed_tables(report):
         echo("")
@@ -104,7 +104,7 @@ def print_report(context: CommandContext, arguments: Any) -> None:
 
 
 def _build_report_json(report: FinancialReport) -> dict[str, object]:
-    totals = ("income", "expenses", "result", "owed", "to_pay", "credits", "vat", "deferred")
+    totals = ("income", "expenses", "result", "owed", "to_pay", "credits", "vat", "deferred", "advance_dues")
     return {
         "year": report.year,
         "basis": report.basis.value,

@@ -36,6 +36,10 @@ _SENTENCES = {
         "The expense “{subject}” of {amount} still counts for its subsidies. It was not added to the accounts, which "
         "may have it already."
     ),
+    "advance_dues": N_(
+        "Dues paid before their year started ({amount}) now count as income of that year. Locked periods have not "
+        "changed."
+    ),
     "opening_balance": N_("{subject}: the balance of {amount} on {date} was taken from your first statement."),
     "unexplained_line": N_(
         "The bank line “{subject}” of {date} ({amount}) had no explanation when its period was locked. It stays there "

@@ -133,6 +133,8 @@ class Receivable(Record):
     # last locked date, up to which a debt given up reduces its own category.
     earned_on: Mapped[date | None] = mapped_column(default=None)
     former_rules_until: Mapped[date | None] = mapped_column(default=None)
+    # An upgrade clears this on a due paid before its season in a locked period, so that its entries stay as they were.
+    allows_advance: Mapped[bool] = mapped_column(default=True)
     bracket: Mapped[str] = mapped_column(default="")  # the headcount bracket of a due
 
 

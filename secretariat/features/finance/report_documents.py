@@ -35,7 +35,7 @@ def write_financial_report_pdf(
 ) -> int:
     """Write the report and return the page count, which exceeds one only beyond some fifty categories."""
     title, tables = format_report_title(report), build_printed_tables(report)
-    notes = (format_report_dates(report), describe_basis(report.basis))
+    notes = (format_report_dates(report), describe_basis(report))
     with create_pdf(target, title=title, author=letterhead.name, invariant=invariant) as pdf:
         heading = Block(tuple(build_heading_strips(title, notes, wide=TEXT_WIDTH)))
         for density in _DENSITIES:
@@ -73,7 +73,7 @@ def write_financial_report_workbook(target: Path, report: FinancialReport) -> No
         for line in table.lines:
             amounts = (cell.amount for cell in line.cells)
             rows.append([line.label, *(int(a) if a is not None and report.currency == "XPF" else a for a in amounts)])
-    rows += [[], [format_report_dates(report)], [describe_basis(report.basis)], [_("Currency"), report.currency]]
+    rows += [[], [format_report_dates(report)], [describe_basis(report)], [_("Currency"), report.currency]]
     padded = [[*row, *[None] * (width - len(row))] for row in rows[1:]]
     headers = [str(cell or "") for cell in padded[0]]
     write_workbook(target, [WorksheetData(format_report_title(report), headers, padded[1:])])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from typing import NamedTuple
@@ -43,11 +43,18 @@ def format_report_dates(report: FinancialReport) -> str:
     return _("From {first} to {last} included", first=first, last=last)
 
 
-def describe_basis(basis: AccountingBasis) -> str:
+def describe_basis(report: FinancialReport) -> str:
     """Say in plain words when income and expenses count."""
-    if basis is AccountingBasis.CASH:
-        return _("Income and expenses count on the day when they are paid (cash basis).")
-    return _("Income and expenses count as soon as they are owed, even if unpaid (accrual basis).")
+    if report.basis is AccountingBasis.CASH:
+        rule = _("Income and expenses count on the day when they are paid (cash basis).")
+    else:
+        rule = _("Income and expenses count as soon as they are owed, even if unpaid (accrual basis).")
+    sentences = [rule]
+    if report.opening_advance_dues or report.advance_dues or report.deferred:
+        sentences.append(_("Dues for a later period count only when that period starts."))
+    if report.opening_credits or report.credits:
+        sentences.append(_("A credit counts only once it is used."))
+    return " ".join(sentences)
 
 
 def build_result_tables(report: FinancialReport, shown_ids: Collection[int] = ()) -> list[ReportTable]:
@@ -82,7 +89,7 @@ def build_result_tables(report: FinancialReport, shown_ids: Collection[int] = ()
 
 
 def build_balance_tables(report: FinancialReport) -> list[ReportTable]:
-    """Build the table of the accounts at both ends of the year, and that of what is unsettled at its end."""
+    """Build the tables of the accounts and advances at both ends of the year, and of what is unsettled at its end."""
     first_on, last_on = report.period
     headers = tuple(_("On {day}", day=format_short_date(day)) for day in report.period)
     lines = []
@@ -97,15 +104,30 @@ def build_balance_tables(report: FinancialReport) -> list[ReportTable]:
     cells = {
         _("Still owed to the association"): ReportCell(report.owed, owed),
         _("Bills and expense claims to pay"): ReportCell(report.to_pay, to_pay),
-        _("Credits and advances received"): ReportCell(report.credits, replace(held, figure=BookFigure.CREDITS)),
         _("VAT to pay to the State"): ReportCell(report.vat, replace(held, figure=BookFigure.VAT)),
         _("Income for a later period"): ReportCell(report.deferred, replace(held, figure=BookFigure.DEFERRED)),
     }
     unsettled = tuple(ReportLine(label, (cell,)) for label, cell in cells.items() if cell.amount or cell.filter is owed)
     return [
         ReportTable(_("Account balances"), headers, (*lines, ReportLine(_("Total"), totals, is_total=True))),
+        *_iter_advance_tables(report, headers),
         ReportTable(_("To receive and to pay"), headers[1:], unsettled),
     ]
+
+
+def _iter_advance_tables(report: FinancialReport, headers: tuple[str, ...]) -> Iterator[ReportTable]:
+    """Yield the table of the money that is in the accounts but is no income yet, if there is any."""
+    lines = []
+    for label, figure, opening, closing in (
+        (_("Dues received in advance"), BookFigure.ADVANCE_DUES, report.opening_advance_dues, report.advance_dues),
+        (_("Credits and advances received"), BookFigure.CREDITS, report.opening_credits, report.credits),
+    ):
+        if opening or closing:
+            at_end = TransactionFilter(last_on=report.period.last_on, basis=report.basis, figure=figure)
+            at_start = replace(at_end, last_on=report.period.day_before)
+            lines.append(ReportLine(label, (ReportCell(opening, at_start), ReportCell(closing, at_end))))
+    if lines:
+        yield ReportTable(_("Received in advance"), headers, tuple(lines))
 
 
 def build_printed_tables(report: FinancialReport) -> list[ReportTable]:

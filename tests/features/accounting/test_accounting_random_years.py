@@ -436,7 +436,7 @@ def read_figures(app: Application, span: AccountingPeriod) -> object:
 def sum_held(report: FinancialReport) -> Decimal:
     """Return what is in the accounts without being a result yet, less what is a result without being in them."""
     unpaid = report.owed - report.to_pay - report.deferred if report.basis is AccountingBasis.ACCRUAL else ZERO
-    return report.credits + report.vat - unpaid
+    return report.credits + report.advance_dues + report.vat - unpaid
 
 
 def assert_report_adds_up(app: Application, year: int, basis: AccountingBasis, notes: Notebook | None) -> None:
@@ -466,7 +466,8 @@ def assert_report_adds_up(app: Application, year: int, basis: AccountingBasis, n
         papers = [row for row in app.service(InvoicesService).invoices().rows if period.contains(row.issued_on)]
         vat = sum(-row.tax if row.cancels else row.tax for row in papers)
         assert report.vat - before.vat == vat
-        assert report.result == direct + billed - vat - (report.deferred - before.deferred)
+        deferred = report.deferred + report.advance_dues - before.deferred - before.advance_dues
+        assert report.result == direct + billed - vat - deferred
 
 
 def assert_fec_agrees(app: Application, span: AccountingPeriod, archive: Path) -> None:

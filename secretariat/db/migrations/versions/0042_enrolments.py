@@ -12,6 +12,7 @@ _ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
 
 
 def upgrade() -> None:
+    _keep_locked_advances()
     _create_tables()
     op.execute("ALTER TABLE scale DROP COLUMN resolution_id")
     _enrol_members_with_dues()
@@ -136,6 +137,29 @@ def _create_table(name: str, unique: tuple[str, ...], *columns: sa.Column[Any]) 
         sa.PrimaryKeyConstraint("id", name=f"pk_{name}"),
         sa.UniqueConstraint(*unique, name=f"uq_{name}_{'_'.join(unique)}"),
         sqlite_autoincrement=True,
+    )
+
+
+def _keep_locked_advances() -> None:
+    """Keep the entries of dues paid before their season in a locked period, and tell the user about the others."""
+    op.add_column("due", sa.Column("allows_advance", sa.Boolean(), nullable=False, server_default=sa.true()))
+    early_splits = (
+        "FROM split JOIN payment ON payment.id = split.transaction_id JOIN due ON due.id = split.receivable_id"
+        " JOIN campaign ON campaign.id = due.campaign_id"
+        " WHERE payment.booked_on < coalesce(due.earned_on, due.starts_on)"
+    )
+    op.execute(
+        f"UPDATE due SET allows_advance = FALSE WHERE id IN (SELECT due.id {early_splits}"
+        ' AND payment.booked_on <= (SELECT max("until") FROM books_lock WHERE unlocked_on IS NULL))'
+    )
+    # A year's result moves only on the cash basis, and only for a payment made in an earlier year than its due.
+    op.execute(
+        "INSERT INTO conversion_note (version, code, subject, amount, is_read)"
+        " SELECT 1, 'advance_dues', '', moved.amount, FALSE FROM association,"
+        f" (SELECT sum(split.amount) AS amount {early_splits}"
+        " AND due.allows_advance AND payment.booked_on < campaign.starts_on) AS moved"
+        " WHERE moved.amount <> 0"
+        " AND (accounting_basis = 'cash' OR (accounting_basis IS NULL AND member_kind = 'persons'))"
     )
 
 

@@ -28,6 +28,7 @@ _LEDGER_ACCOUNTS = {
     TargetKind.UNKNOWN_CREDIT: LedgerAccount.WAITING,
     TargetKind.VAT: LedgerAccount.TAX,
     TargetKind.DEFERRED_INCOME: LedgerAccount.DEFERRED,
+    TargetKind.ADVANCE_DUES: LedgerAccount.DEFERRED,
     TargetKind.PREPAID_EXPENSE: LedgerAccount.PREPAID,
 }
 _BETWEEN_ACCOUNTS = (EntryCause.TRANSFERRED, EntryCause.BANKED)
@@ -108,6 +109,8 @@ class JournalBuilder:
 
     def _convert(self, entry: BookEntry) -> AccountingEntry:
         postings = sorted(entry.postings, key=lambda posting: posting.amount < 0)
+        if {posting.target.kind for posting in postings} == {TargetKind.DEFERRED_INCOME, TargetKind.ADVANCE_DUES}:
+            postings = []  # only the report tells these two apart: the accountant has one account for both
         lines = tuple(self._build_line(posting.target, posting.amount) for posting in postings)
         return AccountingEntry(entry.on, self._choose_journal(entry), entry.voucher, self._build_label(entry), lines)
 

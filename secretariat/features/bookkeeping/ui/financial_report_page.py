@@ -277,7 +277,7 @@ class FinancialReportPage(Page):
         self.years.set_options([(year, report.format_year(year - report.year)) for year in detail.years])
         self.years.set_value(report.year)
         self.dates.setText(format_report_dates(report))
-        self.basis_text.setText(describe_basis(report.basis))
+        self.basis_text.setText(describe_basis(report))
         is_cash = report.basis is AccountingBasis.CASH
         self.basis_button.setText(_("Count unpaid amounts too") if is_cash else _("Count only what is paid"))
         self.results.show_tables(build_result_tables(report, self._shown_ids), report.currency)

@@ -239,10 +239,34 @@ class TransactionsList(BookList[BookLine]):
         if (cleared := self._listing.cleared_balance) is not None:
             ticked = _("Cleared balance: {amount}", amount=self.format_amount(cleared))
             return join_details(ticked, _("In: {income} · Out: {expenses}", **amounts), count)
+        is_whole = len(rows) == len(self._listing.lines)
+        if is_whole and (self._listing.held_at_start or self._listing.held_at_end):
+            return join_details(count, self._format_totals_with_advances(income, expenses))
         if income and expenses:
             difference = _("Difference: {amount}", amount=self.format_amount(income - expenses))
             return join_details(count, _("Income: {income} · Expenses: {expenses}", **amounts), difference)
         return join_details(count, _("Total: {amount}", amount=self.format_amount(income or expenses)))
+
+    def _format_totals_with_advances(self, received: Decimal, expenses: Decimal) -> str:
+        """Format the income as the financial report counts it, with the advances that set it apart from its column."""
+        start = self._listing.held_at_start
+        end = self._listing.held_at_end
+        income = received + start - end
+        totals = _(
+            "Income: {income} · Expenses: {expenses}",
+            income=self.format_amount(income),
+            expenses=self.format_amount(expenses),
+        )
+        difference = _("Difference: {amount}", amount=self.format_amount(income - expenses))
+        if start:
+            held = _(
+                "Received in advance: {start} at the start, {end} at the end",
+                start=self.format_amount(start),
+                end=self.format_amount(end),
+            )
+        else:
+            held = _("Received in advance: {amount}", amount=self.format_amount(end))
+        return join_details(totals, difference, held)
 
     def summarize(self, row: BookLine) -> RecordSummary:
         transaction = row.transaction

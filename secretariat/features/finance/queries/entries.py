@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from datetime import date
+from decimal import Decimal
 from typing import Any
 
 from sqlalchemy import ColumnElement, and_, case, func, or_, select
@@ -20,14 +21,25 @@ from secretariat.features.association.queries import (
 from secretariat.features.finance.models import Invoice, Receivable, ReceivableAdjustment, Split, Transaction
 from secretariat.features.finance.queries.accounts import load_category_id
 from secretariat.features.finance.queries.allocations import select_splits
-from secretariat.features.finance.rules import LATEST, AccountingBasis, AdjustmentKind, CategoryKey, TransactionKind
+from secretariat.features.finance.rules import (
+    LATEST,
+    ZERO,
+    AccountingBasis,
+    AdjustmentKind,
+    BookFigure,
+    CategoryKey,
+    ReceivableKind,
+    TransactionKind,
+)
 from secretariat.features.finance.rules.entries import (
+    FIGURE_TARGETS,
     AmountChange,
     BookedSplit,
     BookEntry,
     EntrySettings,
     InvoiceIssue,
     ReceivableHistory,
+    TargetKind,
     build_entries,
 )
 
@@ -63,13 +75,38 @@ def load_entries(
     if of_receivables:  # a receivable needs all its splits, even the earlier ones
         settles = Split.receivable_id.in_(select(Receivable.id).where(*of_receivables))
         of_splits = [settles | and_(Split.receivable_id.is_(None), *of_splits)]
-    receivables, splits = _load_receivables(session, *of_receivables), _load_splits(session, last_on, *of_splits)
+    receivables = _load_receivables(session, *of_receivables)
+    entries = _derive_entries(session, basis, receivables, _load_splits(session, last_on, *of_splits), bad_debts_id)
+    return [entry for entry in entries if first_on <= entry.on <= last_on]
+
+
+def load_money_held(session: Session, on: date) -> Decimal:
+    """Load the credits and advance dues on a date: money that came in, but is no income yet even on the cash basis."""
+    is_concerned = (Receivable.kind == ReceivableKind.CREDIT) | (
+        func.coalesce(Receivable.earned_on, Receivable.starts_on) > on
+    )
+    is_paid = Receivable.id.in_(select_splits(Split.receivable_id).where(Transaction.booked_on <= on))
+    receivables = _load_receivables(session, is_concerned, is_paid)
+    splits = _load_splits(session, on, Split.receivable_id.in_(select(Receivable.id).where(is_concerned)))
+    bad_debts_id = load_category_id(session, CategoryKey.BAD_DEBTS)
+    entries = _derive_entries(session, AccountingBasis.CASH, receivables, splits, bad_debts_id)
+    kinds = (*FIGURE_TARGETS[BookFigure.CREDITS], TargetKind.ADVANCE_DUES)
+    return ZERO - sum(entry.sum_postings(*kinds) for entry in entries if entry.on <= on)
+
+
+def _derive_entries(
+    session: Session,
+    basis: AccountingBasis,
+    receivables: dict[int, ReceivableHistory],
+    splits: list[BookedSplit],
+    bad_debts_id: int,
+) -> list[BookEntry]:
     for split in splits:
         if split.receivable_id is not None:
             receivables[split.receivable_id].splits.append(split)
     first_month = load_year_starting_in(session, 2000).starts_on.month  # the same in every year
     settings = EntrySettings(basis, load_currency(session), first_month, bad_debts_id)
-    return [entry for entry in build_entries(receivables, splits, settings) if first_on <= entry.on <= last_on]
+    return build_entries(receivables, splits, settings)
 
 
 def _is_active_between(first_on: date, last_on: date) -> ColumnElement[bool]:
@@ -106,6 +143,7 @@ def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dic
             own.is_withdrawn,
             own.is_accrued,
             own.former_rules_until,
+            own.allows_advance,
         )
         .outerjoin_from(Receivable.__table__, Transaction.__table__, payment.id == own.payment_id)
         .where(*conditions)

@@ -54,14 +54,12 @@ def load_financial_report(
     entries = load_entries(session, basis, period.last_on)
     current, previous = _sum_by_target(entries, period), _sum_by_target(entries, previous_period)
     ever = _sum_by_target(entries, AccountingPeriod(date.min, period.last_on))
+    earlier = _sum_by_target(entries, AccountingPeriod(date.min, period.day_before))
     budgets = {
         (budget.category_id, budget.year): budget.amount
         for budget in session.scalars(select(Budget).where(Budget.year.in_((year, year + 1))))
     }
     unsettled = [row.balance for row in load_unsettled_rows(session, period.last_on)]
-
-    def sum_held(figure: BookFigure) -> Decimal:
-        return ZERO - sum((amount for target, amount in ever.items() if target.kind in FIGURE_TARGETS[figure]), ZERO)
 
     return FinancialReport(
         period=period,
@@ -85,9 +83,12 @@ def load_financial_report(
         accounts=_load_account_figures(session, period, current),
         owed=sum((balance for balance in unsettled if balance > 0), ZERO),
         to_pay=sum((-balance for balance in unsettled if balance < 0), ZERO),
-        credits=sum_held(BookFigure.CREDITS),
-        vat=sum_held(BookFigure.VAT),
-        deferred=sum_held(BookFigure.DEFERRED),
+        credits=_sum_held(ever, BookFigure.CREDITS),
+        vat=_sum_held(ever, BookFigure.VAT),
+        deferred=_sum_held(ever, BookFigure.DEFERRED),
+        advance_dues=_sum_held(ever, BookFigure.ADVANCE_DUES),
+        opening_credits=_sum_held(earlier, BookFigure.CREDITS),
+        opening_advance_dues=_sum_held(earlier, BookFigure.ADVANCE_DUES),
     )
 
 
@@ -106,6 +107,10 @@ def _sum_by_target(entries: Iterable[BookEntry], period: AccountingPeriod) -> di
             for posting in entry.postings:
                 totals[posting.target] += posting.amount
     return totals
+
+
+def _sum_held(totals: Mapping[PostingTarget, Decimal], figure: BookFigure) -> Decimal:
+    return ZERO - sum(amount for target, amount in totals.items() if target.kind in FIGURE_TARGETS[figure])
 
 
 def _get_category_total(totals: Mapping[PostingTarget, Decimal], category: FinanceCategoryRow) -> Decimal:

@@ -40,8 +40,9 @@ class AccountFigures:
 class FinancialReport:
     """Hold the report of one financial year; ``period`` stops today while the year runs.
 
-    The last five amounts are those of the period's last day: what others owe, the bills and claims to pay, the credits
-    and the VAT held, and the income that belongs to a later period.
+    The amounts are those of the period's last day: what others owe, the bills and claims to pay, the credits and the
+    VAT held, the dues paid before their season, and the other income that belongs to a later period (``deferred``).
+    The two opening amounts are those of the day before the period.
     """
 
     period: AccountingPeriod
@@ -54,7 +55,10 @@ class FinancialReport:
     to_pay: Decimal
     credits: Decimal
     vat: Decimal
+    advance_dues: Decimal
     deferred: Decimal
+    opening_credits: Decimal
+    opening_advance_dues: Decimal
 
     @property
     def year(self) -> int:

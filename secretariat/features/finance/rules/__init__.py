@@ -43,6 +43,7 @@ class BookFigure(enum.StrEnum):
     CREDITS = "credits"
     VAT = "vat"
     DEFERRED = "deferred"
+    ADVANCE_DUES = "advance_dues"
 
 
 class CategoryKind(enum.StrEnum):

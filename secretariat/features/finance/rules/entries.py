@@ -2,6 +2,8 @@
 
 The financial report and the accountant's file both read these entries. A receivable has balances on each date, and its
 entry is the difference between two dates, so nothing dated later changes an entry. Debits are positive.
+
+On both bases, what is paid on a due before its season is held in ``ADVANCE_DUES``, and is income from the first day.
 """
 
 from __future__ import annotations
@@ -30,6 +32,7 @@ class TargetKind(enum.StrEnum):
     UNKNOWN_CREDIT = "unknown_credit"
     VAT = "vat"
     DEFERRED_INCOME = "deferred_income"
+    ADVANCE_DUES = "advance_dues"
     PREPAID_EXPENSE = "prepaid_expense"
 
 
@@ -38,6 +41,7 @@ FIGURE_TARGETS = {
     BookFigure.CREDITS: (TargetKind.CREDIT, TargetKind.UNKNOWN_CREDIT),
     BookFigure.VAT: (TargetKind.VAT,),
     BookFigure.DEFERRED: (TargetKind.DEFERRED_INCOME,),
+    BookFigure.ADVANCE_DUES: (TargetKind.ADVANCE_DUES,),
 }
 """The targets whose credits less debits make a figure."""
 
@@ -158,6 +162,7 @@ class ReceivableHistory:
     is_withdrawn: bool
     is_accrued: bool
     former_rules_until: date | None
+    allows_advance: bool
     changes: list[AmountChange] = field(default_factory=list)
     invoices: list[InvoiceIssue] = field(default_factory=list)
     splits: list[BookedSplit] = field(default_factory=list)
@@ -177,6 +182,10 @@ class ReceivableHistory:
     def credit_target(self) -> PostingTarget:
         return PostingTarget(TargetKind.UNKNOWN_CREDIT if self.party_id is None else TargetKind.CREDIT, self.party_id)
 
+    def is_advance(self, on: date) -> bool:
+        """Return whether the money held on a date pays a due whose season has not started."""
+        return on < self.earned_on and self.kind is ReceivableKind.DUE and self.allows_advance
+
     def compute_amount(self, on: date) -> Decimal:
         """Return the adjusted amount on a date, whether or not it is called or cancelled."""
         return sum((change.amount for change in self.changes if change.on <= on), self.amount)
@@ -191,6 +200,12 @@ class ReceivableHistory:
         if tax is None:
             tax = sum((change.amount for change in self.changes if change.is_tax and change.on <= on), ZERO)
         return max(tax, amount) if self.amount < 0 else min(tax, amount)
+
+    def compute_paid_tax(self, on: date, paid: Decimal, currency: Currency) -> Decimal:
+        """Return the share of VAT in what is paid on a date."""
+        amount = self.compute_amount(on)
+        tax = self.compute_tax(on, amount)
+        return round_half_up(tax * paid / amount, currency) if abs(paid) < abs(amount) else tax
 
     def list_causes(self) -> dict[date, EntryCause]:
         """Map the dates on which something happened to it; of several things, the one assigned last counts."""
@@ -227,6 +242,8 @@ class EntrySettings(NamedTuple):
 
 
 _VAT = PostingTarget(TargetKind.VAT)
+_ADVANCE_DUES = PostingTarget(TargetKind.ADVANCE_DUES)
+_DEFERRED_INCOME = PostingTarget(TargetKind.DEFERRED_INCOME)
 _WITHOUT_CATEGORY = (ReceivableKind.CREDIT, ReceivableKind.VAT)
 _CAUSES_BY_KIND = {
     TransactionKind.DEPOSIT: EntryCause.BANKED,
@@ -250,7 +267,7 @@ def build_entries(
                 entries += _post_as_paid(receivable, settings.currency, postings_by_split)
                 continue
             entries += _iter_accrual_entries(receivable, settings)
-            advances += _iter_advance_entries(receivable)
+            advances += _iter_advance_entries(receivable, settings.currency)
         for split in receivable.splits:
             postings_by_split[split.id] = [receivable.build_posting(receivable.debt_target, -split.amount)]
     entries += _iter_transaction_entries(splits, postings_by_split)
@@ -260,30 +277,40 @@ def build_entries(
 def _post_as_paid(
     receivable: ReceivableHistory, currency: Currency, postings_by_split: dict[int, list[Posting]]
 ) -> list[BookEntry]:
-    """Post a receivable's splits to its category, less their share of VAT.
+    """Post a receivable's splits to its category or to the advances, less their share of VAT.
 
-    Returns the entries that correct the VAT held when the amount or the tax changes after a payment.
+    Returns the entries that correct the VAT held when the amount or the tax changes after a payment, and the one that
+    turns an advance into income.
     """
     if not receivable.splits:
         return []
     category = PostingTarget(TargetKind.CATEGORY, receivable.category_id)
-    if not receivable.invoices and not receivable.changes:
+    if not receivable.invoices and not receivable.changes and not receivable.is_advance(receivable.splits[0].on):
         for split in receivable.splits:
             postings_by_split[split.id] = [receivable.build_posting(category, -split.amount)]
         return []
-    causes, entries, paid, held = receivable.list_causes(), [], ZERO, ZERO
+    causes = receivable.list_causes()
+    entries = []
+    paid = ZERO
+    held = ZERO
+    advance = ZERO
     steps = [*((on, None) for on in causes), *((split.on, split) for split in receivable.splits)]
     for on, step in sorted(steps, key=lambda pair: pair[0]):
         paid += step.amount if step else ZERO
-        amount = receivable.compute_amount(on)
-        tax = receivable.compute_tax(on, amount)
-        share = round_half_up(tax * paid / amount, currency) if abs(paid) < abs(amount) else tax
-        change, held = share - held, share
+        change = receivable.compute_paid_tax(on, paid, currency) - held
+        held += change
+        target = category
+        if receivable.is_advance(on):
+            target = _ADVANCE_DUES
+            advance = paid - held
         if step is not None:
-            amounts = ((category, change - step.amount), (_VAT, -change))
+            amounts = ((target, change - step.amount), (_VAT, -change))
             postings_by_split[step.id] = [receivable.build_posting(*pair) for pair in amounts if pair[1]]
         elif change:
-            entries.append(receivable.build_entry(on, causes[on], ((category, change), (_VAT, -change))))
+            entries.append(receivable.build_entry(on, causes[on], ((target, change), (_VAT, -change))))
+    if advance:
+        amounts = ((_ADVANCE_DUES, advance), (category, -advance))
+        entries.append(receivable.build_entry(receivable.earned_on, EntryCause.BEGUN, amounts))
     return entries
 
 
@@ -340,22 +367,33 @@ def _is_given_up_late(receivable: ReceivableHistory, on: date, first_month: int)
     return any(change.is_waiver and change.on == on for change in receivable.changes)
 
 
-def _iter_advance_entries(receivable: ReceivableHistory) -> Iterator[BookEntry]:
-    """Yield the entries that keep as a credit what a debtor has paid beyond what is owed so far."""
+def _iter_advance_entries(receivable: ReceivableHistory, currency: Currency) -> Iterator[BookEntry]:
+    """Yield the entries that set apart what a debtor has paid before the season, or beyond what is owed so far."""
     splits = receivable.splits
     if not splits or receivable.amount < 0 or receivable.kind is ReceivableKind.GRANT:
         return
-    is_simple = len(splits) == 1 and not (receivable.changes or receivable.cancelled_on)
+    is_simple = len(splits) == 1 and not (
+        receivable.changes or receivable.cancelled_on or receivable.is_advance(splits[0].on)
+    )
     if is_simple and splits[0].on >= receivable.called_on and splits[0].amount <= receivable.amount:
         return
-    before = ZERO
-    for on in sorted({*receivable.list_causes(), *(split.on for split in splits)}):
+    targets = (receivable.debt_target, receivable.credit_target, _DEFERRED_INCOME, _ADVANCE_DUES)
+    before = (ZERO, ZERO, ZERO, ZERO)
+    for on in sorted({receivable.earned_on, *receivable.list_causes(), *(split.on for split in splits)}):
         paid = sum((split.amount for split in splits if split.on <= on), ZERO)
         excess = max(ZERO, paid - receivable.compute_owed(on))
-        if change := excess - before:
-            amounts = ((receivable.debt_target, change), (receivable.credit_target, -change))
-            yield receivable.build_entry(on, EntryCause.AHEAD, amounts)
-        before = excess
+        if not receivable.is_advance(on):
+            now = (excess, -excess, ZERO, ZERO)
+        elif on < receivable.called_on:
+            now = (excess, ZERO, ZERO, -excess)
+        else:
+            # The call has already deferred the whole due, without its VAT.
+            advance = paid - excess - receivable.compute_paid_tax(on, paid - excess, currency)
+            now = (excess, -excess, advance, -advance)
+        if now != before:
+            changes = [after - former for after, former in zip(now, before, strict=True)]
+            yield receivable.build_entry(on, EntryCause.AHEAD, zip(targets, changes, strict=True))
+        before = now
 
 
 def _iter_transaction_entries(
