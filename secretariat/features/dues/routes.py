@@ -24,6 +24,10 @@ class LateDuesRoute(DuesRoute):
     """List the unpaid dues of all years."""
 
 
+class RenewalsRoute(DuesRoute):
+    """List the members who are « À renouveler » for the running season."""
+
+
 class NewCampaignRoute(DuesRoute):
     """Preview the next year's call for dues."""
 
