@@ -162,3 +162,17 @@ class SendDuesCertificatesRoute(ComposerRoute):
     @property
     def record_ids(self) -> tuple[int, ...]:
         return self.party_ids
+
+
+@dataclass(frozen=True)
+class SendRenewalLettersRoute(ComposerRoute):
+    """Compose the invitation to renew for a season, by default to all who are « À renouveler »."""
+
+    permission = Permission.MONEY
+
+    year: int
+    party_ids: tuple[int, ...] = ()
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.party_ids
