@@ -185,6 +185,7 @@ class RecordPayment:
     bank: str = ""
     reference: str = ""
     note: str = ""
+    year: int | None = None
     allocation: Mapping[int, Decimal] | None = None
     keep_credit: bool = False
     rest_category: CategoryKey | int | None = None

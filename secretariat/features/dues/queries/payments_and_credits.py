@@ -277,7 +277,7 @@ def load_payment_rows(
     return tuple(rows)
 
 
-def load_payment_draft(session: Session, party_id: int, on: date) -> PaymentDraft:
+def load_payment_draft(session: Session, party_id: int, on: date, year: int | None = None) -> PaymentDraft:
     """Load the initial data of the payment form for a member; fail if the member no longer exists."""
     party = session.get(Party, party_id)
     if party is None:
@@ -286,7 +286,7 @@ def load_payment_draft(session: Session, party_id: int, on: date) -> PaymentDraf
     ids = [charge.id for charge in charges]
     name_rows = session.execute(select(Due.id, Due.reference, Campaign.label).join(Campaign).where(Due.id.in_(ids)))
     names = {id_: (reference, label) for id_, reference, label in name_rows}
-    for uncalled in load_expected_charges(session, on, [party_id]).values():
+    for uncalled in load_expected_charges(session, on, [party_id], year).values():
         charges, names[uncalled.id] = (*charges, uncalled), ("", uncalled.label)
     others = load_other_debts(session, LATEST, Receivable.party_id == party_id)
     held = load_held_amounts(session, Split.receivable_id.in_([*ids, *(debt.id for debt in others)]))

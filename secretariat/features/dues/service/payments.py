@@ -251,10 +251,10 @@ class PaymentActions(BaseService):
     payers = query_method(queries.load_payer_rows)
     payment_destinations = query_method(load_payment_destinations)
 
-    def payment_draft(self, party_id: int) -> PaymentDraft:
+    def payment_draft(self, party_id: int, year: int | None = None) -> PaymentDraft:
         """Load the initial data of the payment form for a member; fail if the member no longer exists."""
         with self._store.read() as unit:
-            return queries.load_payment_draft(unit.session, party_id, self._today(unit))
+            return queries.load_payment_draft(unit.session, party_id, self._today(unit), year)
 
     def record_payment(self, command: RecordPayment) -> int:
         """Record a payment, allocate it to what is owed, and return its id.
@@ -310,14 +310,16 @@ class PaymentActions(BaseService):
                 unit.set_undo_handler(PAYMENTS_COUNTER, first_id=ids[0], last_id=ids[-1])
             return len(ids)
 
-    def mark_paid(self, party_ids: Collection[int], method: PaymentMethod, paid_on: date) -> int:
+    def mark_paid(
+        self, party_ids: Collection[int], method: PaymentMethod, paid_on: date, year: int | None = None
+    ) -> int:
         """Record that members paid all that they owe, a household once, and return the number of payments.
 
         Those who owe nothing are skipped. Raises ``NothingOwedError`` if that is everybody, or ``ValidationError``.
         """
         with self._store.write(N_("Payment recorded")) as unit:
             session, ids = unit.session, []
-            enrol_payers(unit, party_ids, paid_on)
+            enrol_payers(unit, party_ids, paid_on, year)
             for party_id in party_ids:
                 session.execute(select(Due.id).where(is_due_of([party_id])).with_for_update())
                 charges = queries.load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
@@ -447,7 +449,7 @@ def _create_due_paid_before_call(unit: WriteUnit, command: RecordPayment, today:
     party_id, session = command.party_id, unit.session
     uncalled = None
     if party_id is not None and (command.allocation is None or command.owed is not None):
-        uncalled = load_expected_charges(session, today, [party_id]).get(party_id)
+        uncalled = load_expected_charges(session, today, [party_id], command.year).get(party_id)
     if command.allocation is not None:
         command = replace(command, allocation=_create_chosen_dues(unit, command.allocation, command.paid_on))
     if party_id is None or uncalled is None:
@@ -457,7 +459,7 @@ def _create_due_paid_before_call(unit: WriteUnit, command: RecordPayment, today:
     debts = (*charges, uncalled, *load_other_charges(session, party_id))
     is_paid = uncalled.id in split_payment(command.amount, debts).parts
     if is_for_this_year and is_paid and command.amount > sum(charge.balance for charge in charges):
-        enrol_payers(unit, [party_id], command.paid_on)
+        enrol_payers(unit, [party_id], command.paid_on, command.year)
     if command.owed is not None and load_expected_charges(session, today, [party_id]):
         return replace(command, owed=command.owed - uncalled.amount)  # the form counted a due that stays uncalled
     return command

@@ -546,8 +546,9 @@ class PaymentPanelController(QObject):
 
     done = Signal()
 
-    def __init__(self, context: UiContext, view: QWidget) -> None:
+    def __init__(self, context: UiContext, view: QWidget, year: int | None = None) -> None:
         super().__init__(view)
+        self.year = year  # the season on screen; call ``refresh`` after changing it
         self._context, self._view, self._app = context, view, context.opened
         self.panel = PaymentPanel(context)
         self.panel.recorded.connect(self._record)
@@ -561,9 +562,10 @@ class PaymentPanelController(QObject):
     def load_member(self, party_id: int, show: Callable[[PaymentDraft], None] | None = None) -> Job:
         """Load a member's open dues in the background and pass them to ``show``, or to the panel."""
         app = self._app
+        year = self.year
         return act(
             self._context,
-            lambda _progress: app.dues.payment_draft(party_id),
+            lambda _progress: app.dues.payment_draft(party_id, year),
             on_done=show or self.panel.set_draft,
             owner=self._view,
         )

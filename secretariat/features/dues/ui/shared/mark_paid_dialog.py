@@ -31,7 +31,7 @@ _MAX_NAMES = 4
 
 
 @needs(Permission.MONEY)
-def ask_and_mark_paid(parent: QWidget, context: UiContext, party_ids: Collection[int]) -> None:
+def ask_and_mark_paid(parent: QWidget, context: UiContext, party_ids: Collection[int], year: int | None = None) -> None:
     """Open « A payé » for those of the members who owe something, or say that none does."""
     dues, ids = context.opened.dues, tuple(party_ids)
 
@@ -42,7 +42,7 @@ def ask_and_mark_paid(parent: QWidget, context: UiContext, party_ids: Collection
             text = ngettext("This member has nothing to pay.", "These members have nothing to pay.", len(drafts))
             context.notify(text, kind="refused")
 
-    act(context, lambda _progress: [dues.payment_draft(id_) for id_ in ids], on_done=open_dialog, owner=parent)
+    act(context, lambda _progress: [dues.payment_draft(id_, year) for id_ in ids], on_done=open_dialog, owner=parent)
 
 
 class MarkPaidDialog(ModalDialog):
