@@ -33,6 +33,13 @@ def load_campaign_rows(session: Session) -> tuple[CampaignRow, ...]:
     return tuple(build_campaign_row(row) for row in session.scalars(query))
 
 
+def load_default_year(session: Session, on: date) -> int:
+    """Load the season to show when none is named: that of the last call if dues are called, else the running one."""
+    if not has_automatic_dues(session) and (campaigns := load_campaign_rows(session)):
+        return campaigns[0].year
+    return load_period(session, on).year
+
+
 def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
     """Sum the called, collected, upcoming and overdue amounts of dues, ignoring cancelled ones."""
     called = collected = to_come = late = ZERO
@@ -66,9 +73,8 @@ def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
 def load_campaign_detail(session: Session, year: int | None, on: date) -> CampaignDetail:
     """Load the data of the campaign screen as of a date; by default a club's running season or the last call."""
     campaigns = load_campaign_rows(session)
-    if year is None and has_automatic_dues(session):
-        year = load_period(session, on).year
-    campaign = next((row for row in campaigns if year is None or row.year == year), None)
+    year = year or load_default_year(session, on)
+    campaign = next((row for row in campaigns if row.year == year), None)
     rows = load_year_dues(session, campaign.year, on) if campaign else ()
     overdue = tuple(row for row in load_unpaid_dues(session, on, Due.due_on <= on) if row.overdue)
     return CampaignDetail(

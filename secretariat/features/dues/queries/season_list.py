@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from decimal import Decimal
 
@@ -9,14 +11,17 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import search_key
-from secretariat.features.association.queries import load_currency
-from secretariat.features.dues.models import Campaign
+from secretariat.features.association.queries import has_automatic_dues, load_currency
+from secretariat.features.dues.models import Campaign, Due
+from secretariat.features.dues.queries.campaigns import compute_campaign_figures, load_default_year
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues, load_year_dues
 from secretariat.features.dues.queries.dues_status import load_exempt_category_ids
+from secretariat.features.dues.queries.enrolment_plan import load_renewals
 from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
+from secretariat.features.dues.queries.season_prices import PlannedDue, SeasonTerms, load_season_terms
 from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
-from secretariat.features.dues.rows import DueRow
-from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow
+from secretariat.features.dues.rows import DueRow, DuesTotal
+from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow, SeasonTotals
 from secretariat.features.finance.queries.allocations import (
     load_credits,
 )
@@ -26,6 +31,65 @@ from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.rules import ENDED, State
 
 _NEW_SEASON_NOTICE = timedelta(days=62)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _SeasonMoney:
+    """Hold what both the totals and the rows of a season are made of; mappings are by party id."""
+
+    terms: SeasonTerms
+    currency: str
+    dues: tuple[DueRow, ...]
+    earlier_dues: tuple[DueRow, ...] = ()
+    next_dues: tuple[DueRow, ...] = ()
+    renewals: Mapping[int, PlannedDue] = field(default_factory=dict)
+    credits: Mapping[int, Decimal] = field(default_factory=dict)
+
+    def compute_totals(self) -> SeasonTotals:
+        expected = sum((due.owed for party_id, due in self.renewals.items() if due.party_id == party_id), ZERO)
+        return SeasonTotals(
+            year=self.terms.year,
+            label=self.terms.label,
+            currency=self.currency,
+            figures=compute_campaign_figures(self.dues),
+            earlier=sum((due.balance for due in self.earlier_dues), ZERO),
+            expected=DuesTotal(amount=expected, count=len(self.renewals)),
+            advances=compute_campaign_figures(self.next_dues).collected.amount,
+            credit=sum(self.credits.values(), ZERO),
+        )
+
+
+def load_season_totals(session: Session, year: int | None, on: date) -> SeasonTotals:
+    """Load the totals of the season that starts in ``year`` as of a date; by default that of ``load_default_year``."""
+    return _load_money(session, year, on).compute_totals()
+
+
+def _load_money(session: Session, year: int | None, on: date) -> _SeasonMoney:
+    year = year or load_default_year(session, on)
+    terms = load_season_terms(session, on, year)
+    money = _SeasonMoney(terms=terms, currency=load_currency(session).code, dues=load_year_dues(session, year, on))
+    if terms.ends_on < on:
+        return money
+    renewals = load_renewals(session, terms)
+    if not has_automatic_dues(session):
+        # Where dues are called, a member who pays none has nothing to renew.
+        renewals = {party_id: due for party_id, due in renewals.items() if not due.is_free}
+    is_earlier = Due.campaign_id.in_(select(Campaign.id).where(Campaign.year < year).correlate(None))
+    return replace(
+        money,
+        earlier_dues=load_unpaid_dues(session, on, is_earlier),
+        next_dues=load_year_dues(session, year + 1, on),
+        renewals=renewals,
+        credits=_load_credit_amounts(session, on),
+    )
+
+
+def _load_credit_amounts(session: Session, on: date) -> dict[int, Decimal]:
+    """Load by party id the unused credit that was received up to a date."""
+    return {
+        party_id: sum((credit.amount for credit in credits if credit.paid_on <= on), ZERO)
+        for party_id, credits in load_credits(session).items()
+    }
 
 
 def load_season_list(session: Session, year: int | None, on: date) -> SeasonList:

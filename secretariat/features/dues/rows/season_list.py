@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows import CampaignFigures, DueRow, DuesTotal
 from secretariat.features.finance.rules import ZERO
 
 
@@ -63,3 +63,32 @@ class SeasonList:
     @property
     def owed(self) -> Decimal:
         return sum((row.balance for row in self.rows), ZERO)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SeasonTotals:
+    """Hold what a season's enrolled members were asked, have paid and owe, and the amounts that are no part of it.
+
+    Those are zero for a season that is over.
+    """
+
+    year: int
+    label: str
+    currency: str
+    figures: CampaignFigures
+    earlier: Decimal  # still owed for earlier seasons
+    expected: DuesTotal  # from the members to renew, whom it counts
+    advances: Decimal  # received for the next season
+    credit: Decimal  # received and not used yet
+
+    @property
+    def asked(self) -> Decimal:
+        return self.figures.called.amount
+
+    @property
+    def received(self) -> Decimal:
+        return self.figures.collected.amount
+
+    @property
+    def owed(self) -> Decimal:
+        return self.figures.late.amount + self.figures.to_come.amount

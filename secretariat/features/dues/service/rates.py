@@ -19,10 +19,10 @@ from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.commands import INVALID_PERCENT_MESSAGE, StartSeason
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates, load_season
-from secretariat.features.dues.queries.season_list import load_season_list
+from secretariat.features.dues.queries.season_list import load_season_list, load_season_totals
 from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
 from secretariat.features.dues.rows import SeasonDraft
-from secretariat.features.dues.rows.season_list import SeasonList
+from secretariat.features.dues.rows.season_list import SeasonList, SeasonTotals
 from secretariat.features.dues.rules import DuesOrigin, Prorata
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import Rate
@@ -76,6 +76,11 @@ class RateActions(BaseService):
         with self._store.read() as unit:
             today = self._today(unit)
             return load_season_draft(unit.session, today, load_period(unit.session, today).year)
+
+    def season_totals(self, year: int | None = None) -> SeasonTotals:
+        """Load what was asked, received and is owed for a season; by default a club's running one, or the last call."""
+        with self._store.read() as unit:
+            return load_season_totals(unit.session, year, self._today(unit))
 
     def season_list(self, year: int | None = None) -> SeasonList:
         """Load each member's rate and payments for the season that starts in ``year``, by default the running one."""

@@ -1,0 +1,194 @@
+"""Enrol members for a season, after showing what each of them will owe."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.roles import Permission
+from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan
+from secretariat.features.dues.queries.season_prices import PlannedDue
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
+from secretariat.ui.widgets.basic_controls import fill_layout, label, row, set_shown, with_accessible_name, wrap_layout
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.table_checkable import CheckableTableView
+from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
+from secretariat.ui.widgets.table_model import RowTableModel
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+@dataclass(frozen=True, slots=True)
+class _Candidate:
+    id: int
+    name: str
+    rate: str
+    amount: str
+
+
+@needs(Permission.MONEY)
+def ask_and_enrol(parent: QWidget, context: UiContext, party_ids: Collection[int], year: int | None = None) -> None:
+    """Open « Réinscrire » for members and their housemates. It proposes ``year``, or else the latest open season."""
+    app = context.opened
+
+    def open_dialog(seasons: dict[int, str]) -> None:
+        EnrolDialog(parent, context, party_ids, seasons, year or max(seasons)).open()
+
+    act(context, lambda _progress: _load_seasons(app, year), on_done=open_dialog, owner=parent)
+
+
+class EnrolDialog(ModalDialog):
+    """List the members to enrol, all ticked, with their amounts; ``seasons`` gives the labels to choose from."""
+
+    help_page = "nouvelle-saison"
+
+    def __init__(
+        self, parent: QWidget, context: UiContext, party_ids: Collection[int], seasons: dict[int, str], year: int
+    ) -> None:
+        subtitle = _("The ticked members will owe these amounts, less any credit that they hold.")
+        super().__init__(parent, _("Enrol again for {year}", year=seasons[year]), subtitle, size=QSize(640, 520))
+        self._context = context
+        self._party_ids = frozenset(party_ids)
+        self._unticked_ids: set[int] = set()
+        self._plan: EnrolmentPlan | None = None
+        self.season = with_accessible_name(ComboField(sorted(seasons.items())), _("Season"))
+        self.season.setMinimumContentsLength(len(seasons[year]))
+        self.season.set_value(year)
+        season_row = wrap_layout(row(label(_("Season")), self.season, None))
+        columns = (
+            checkbox_column(self._is_ticked),
+            TableColumn(key="name", title=lambda: _("Member"), kind="strong", width=200, stretch=1),
+            TableColumn(key="rate", title=lambda: _("Rate"), width=130),
+            TableColumn(key="amount", title=lambda: _("Amount"), kind="amount", width=190, is_sortable=False),
+        )
+        self.model = RowTableModel(columns)
+        self.table = CheckableTableView(self.model, self._is_ticked, row_height=32, name=_("Members"))
+        self.strip = ResultStrip("warn")
+        self.total = label("", "strong")
+        fill_layout(self.body, season_row, (self.table, 1), self.strip)
+        set_shown(season_row, len(seasons) > 1)
+        self.footer.insertWidget(0, self.total)
+        self.add_button(_("Cancel"), on=self.reject)
+        self.save_button = self.add_button(_("Enrol again"), "primary", icon="check", on=self.submit, is_default=True)
+        self._live = LiveQuery(self, context)
+        self.season.currentIndexChanged.connect(self._load)
+        self.table.ticked.connect(self._tick)
+        self._load()
+
+    def submit(self) -> None:
+        """Enrol the members whose amounts are shown and close, or show why that was refused."""
+        plan = self._plan
+        if plan is None:
+            return
+        dues = self._context.opened.dues
+        self.save_button.setEnabled(False)
+        act(
+            self._context,
+            lambda _progress: dues.enrol(tuple(plan.by_party), plan.terms.year, with_household=False),
+            on_done=lambda _plan: self.accept(),
+            on_refused=self._show_error,
+            owner=self,
+        )
+
+    def _is_ticked(self, member: _Candidate) -> bool:
+        return member.id not in self._unticked_ids
+
+    def _tick(self, members: Sequence[_Candidate], is_ticked: bool) -> None:
+        party_ids = {member.id for member in members}
+        if is_ticked:
+            self._unticked_ids -= party_ids
+        else:
+            self._unticked_ids |= party_ids
+        self._load()
+
+    def _load(self) -> None:
+        year = self.season.value()
+        party_ids = self._party_ids
+        unticked_ids = frozenset(self._unticked_ids)
+        self.save_button.setEnabled(False)
+        self._live.set_query(lambda app: _load_plans(app, party_ids, unticked_ids, year), self._show_plans)
+
+    def _show_plans(self, plans: tuple[EnrolmentPlan, EnrolmentPlan]) -> None:
+        proposed, ticked = plans
+        self._plan = ticked
+        dues = ticked.by_party
+        season = ticked.terms.label
+        candidates = []
+        for due in (*proposed.dues, *proposed.free):
+            for member in due.enrollees:
+                amount = _format_amount(dues.get(member.party_id), member.party_id, ticked.currency)
+                candidates.append(_Candidate(member.party_id, member.name, due.category, amount))
+        self.model.replace(candidates)
+        self.title.setText(_("Enrol again for {year}", year=season))
+        count = ngettext("{count} member", "{count} members", len(dues))
+        self.total.setText(f"{count} · {format_money(ticked.build_preview().total, ticked.currency)}")
+        self.save_button.setEnabled(bool(dues))
+        if proposed.left_out:
+            first = proposed.left_out[0]
+            text = ngettext(
+                "The due of {name} cannot be calculated.",
+                "{count} dues cannot be calculated, including that of {name}.",
+                len(proposed.left_out),
+                name=first.name,
+            )
+            self.strip.set_result("warn", text, str(first.problem))
+        elif candidates:
+            self.strip.set_result("warn", "")
+        else:
+            text = _(
+                "There is nobody to enrol for {year}. Choose active members who are not enrolled yet.", year=season
+            )
+            self.strip.set_result("info", text)
+
+    def _show_error(self, error: UserError) -> None:
+        self.strip.set_result("bad", str(error))
+        self.save_button.setEnabled(True)
+
+
+def _load_seasons(app: Application, year: int | None) -> dict[int, str]:
+    """Load by starting year the labels of the running season, of the next if it is open, and of ``year``."""
+    periods = [app.association.period(), app.dues.next_season()]
+    if year is not None:
+        periods.append(app.dues.season_draft(year).period)
+    return {period.year: period.label for period in periods if period is not None}
+
+
+def _load_plans(
+    app: Application, party_ids: frozenset[int], unticked_ids: frozenset[int], year: int
+) -> tuple[EnrolmentPlan, EnrolmentPlan]:
+    """Plan the enrolment of members with their housemates to renew, then that of the ticked ones among them."""
+    proposed = app.dues.preview_enrolment(party_ids, year)
+    household_ids = set(_map_households(proposed).values())
+    if household_ids:
+        to_renew = _map_households(app.dues.preview_enrolment(None, year))
+        housemate_ids = {party_id for party_id, household_id in to_renew.items() if household_id in household_ids}
+        proposed = app.dues.preview_enrolment(party_ids | housemate_ids, year)
+    if not unticked_ids:
+        return proposed, proposed
+    return proposed, app.dues.preview_enrolment(proposed.by_party.keys() - unticked_ids, year, with_household=False)
+
+
+def _map_households(plan: EnrolmentPlan) -> dict[int, int]:
+    members = (member for due in (*plan.dues, *plan.free) for member in due.enrollees)
+    return {member.party_id: member.household_id for member in members if member.household_id is not None}
+
+
+def _format_amount(due: PlannedDue | None, party_id: int, currency: str) -> str:
+    if due is None:
+        return ""
+    if due.party_id != party_id:
+        return _("With {names}", names=due.enrollees[0].name)
+    return format_money(due.owed, currency)
