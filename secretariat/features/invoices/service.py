@@ -33,7 +33,7 @@ from secretariat.features.association.queries import (
 )
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues import queries
-from secretariat.features.dues.models import Campaign, Due
+from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.text import format_due_period
 from secretariat.features.finance.invoicing import (
@@ -59,7 +59,7 @@ from secretariat.features.mail.queries import load_messages_by_document, load_pe
 from secretariat.features.mail.rows import Addressee, MessageRow, build_addressee, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.member_directory.rows import MemberTimelineEntry, MemberTimelineTopic
-from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.models import Activity, Membership, Party
 from secretariat.features.members.mutations.edit_member import set_departement, update_party_names
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.features.members.rows import MemberAddressee
@@ -394,11 +394,31 @@ def _list_lines(session: Session, debt: InvoicedDebt, due: DueRow | None) -> tup
         text = f"{debt.description}, {format_date(debt.starts_on)} ({debt.reference})"
         return [text], [debt.amount - (session.scalar(added_tax) or ZERO)]
     changes = [line for line in due.lines if line.kind is not AdjustmentKind.VAT]
-    texts = [
-        _("Dues {year}, {period} ({reference})", year=due.label, period=format_due_period(due), reference=due.reference)
-    ]
-    texts += [" – ".join(filter(None, (_(_LINE_LABELS[line.kind]), line.reason))) for line in changes]
-    return texts, [due.called - sum(line.amount for line in due.lines), *(line.amount for line in changes)]
+    price = due.called - sum(line.amount for line in due.lines)
+    title = _(
+        "Dues {year}, {period} ({reference})", year=due.label, period=format_due_period(due), reference=due.reference
+    )
+    if details := _describe_enrolments(session, due):
+        # The details are those of today, so the amount beside them includes what enrolments have changed since.
+        title = " – ".join((title, *details))
+        price += sum(line.amount for line in changes if line.is_automatic)
+        changes = [line for line in changes if not line.is_automatic]
+    texts = [" – ".join(filter(None, (_(_LINE_LABELS[line.kind]), line.reason))) for line in changes]
+    return [title, *texts], [price, *(line.amount for line in changes)]
+
+
+def _describe_enrolments(session: Session, due: DueRow) -> list[str]:
+    """Name a due's activities and say if it is reduced; empty if its members have no activity or discount."""
+    enrolments = session.scalars(select(Enrolment).where(Enrolment.due_id == due.id)).all()
+    taken = select(EnrolmentActivity.activity_id).join(Enrolment).where(Enrolment.due_id == due.id)
+    names = session.scalars(select(Activity.name).where(Activity.id.in_(taken)).order_by(Activity.position)).all()
+    details = []
+    if names:
+        details.append(_("including {activities}", activities=locale_formatting.format_list(names)))
+    # The reason for a discount is private, and an invoice often goes to an employer.
+    if any(enrolment.discount for enrolment in enrolments) or (names and due.reduction):
+        details.append(_("after discount"))
+    return details
 
 
 def _build_party_lines(association: AssociationDetail, taxation: Taxation, party: Party) -> list[list[str]]:

@@ -57,6 +57,10 @@ pytestmark = pytest.mark.both_databases
 JUNE, YEAR_END, TODAY = date(2027, 6, 1), date(2027, 12, 31), date(2028, 1, 20)
 JANUARY = datetime(2028, 1, 20, 9, tzinfo=ZoneInfo("Europe/Paris"))
 NO_FIGURES = {
+    "activity_price",
+    "enrolment",
+    "enrolment_activity",
+    "member_discount",
     "scale_line",
     "scale_reduction",
     "bank_statement",

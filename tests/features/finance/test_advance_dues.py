@@ -67,7 +67,10 @@ def test_an_advance_is_income_of_its_season_in_both_reports_and_the_journal(
         assert "seulement au début de cette période" in describe_basis(report)
         with app.store.read() as unit:
             assert sum(load_category_totals(unit.session, report.period).values()) == report.income
-        entries = app.accounting.accounts(report.period).entries
+        accounts = app.accounting.accounts(report.period)
+        owed_before, called, received, ahead, owed = (total.amount for total in accounts.totals)
+        assert owed_before + called - received + ahead == owed == report.owed
+        entries = accounts.entries
         lines = [line for entry in entries for line in entry.lines]
         assert -sum(line.amount for line in lines if line.account == "487000") == deferred
         assert -sum(line.amount for line in lines if line.account.startswith("7")) == report.income

@@ -15,11 +15,14 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
+from secretariat.core.questions import answering
 from secretariat.db.change_feed import Changes
 from secretariat.db.undo import NothingToUndoError
+from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
-from secretariat.features.dues.commands import AddDueLines, AdjustDue, CancelDue
+from secretariat.features.dues.commands import AddDueLines, AdjustDue, CancelDue, RecordPayment
 from secretariat.features.dues.queries.other_debts import load_other_debts
+from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
 from secretariat.features.events.commands.tickets import EditRegistration
 from secretariat.features.events.rows import RegistrationRow
@@ -37,8 +40,12 @@ from secretariat.features.invoices.service import CannotInvoiceError, InvoicesSe
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState, StaleReason
-from secretariat.features.members.commands import EditMember
+from secretariat.features.members.commands import BulkChange, EditMember
+from secretariat.features.members.models import Party
 from secretariat.features.members.rules import Channel, PartyKind
+from secretariat.features.members.rules.discounts import Discount
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
 from tests.helpers.mail_server import USER
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text
@@ -489,3 +496,26 @@ def test_a_non_member_is_invoiced_at_the_typed_address_and_not_chased_before_the
         assert [(row.due_on, row.overdue) for row in load_other_debts(unit.session, app.today)] == [(app.today, 0)]
     service.credit_invoice(CreditInvoice(id=ids[0], reason="Erreur"))
     assert app.finance.receivables(ReceivableFilter(ids=(id_,)))[0].due_on == called_on
+
+
+@pytest.mark.parametrize("year", [2026, 2027])
+def test_an_invoice_names_the_activities_and_the_discount_in_its_amount(app: Application, year: int) -> None:
+    create_club(app)
+    app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    anne = add_person(app, "Anne Roy", discount=Discount(percent=10, reason="Chômage"))
+    with app.store.write("Sample") as unit:
+        for record in (unit.get(Association, 1), unit.get(Party, anne)):
+            record.street = "1 rue Haute"
+            record.postcode = "63000"
+            record.city = "Clermont-Ferrand"
+    app.dues.record_payment(RecordPayment(party_id=anne, paid_on=app.today, amount=Decimal(36)))
+    with answering(lambda _question: True):
+        app.members.bulk_change(BulkChange(party_ids=(anne,), add_activity_ids=(app.dues.activities()[0].activity_id,)))
+    app.dues.enrol([anne], 2027)
+    due_ids = tuple(due.id for due in app.dues.member_dues(anne) if due.year == year)
+    service = app.service(InvoicesService)
+    service.issue_invoices(IssueInvoices(due_ids=due_ids, taxation=Taxation.OUTSIDE))
+    ((text, amount),) = service.invoices().rows[0].lines
+    assert text.endswith(f"(COT-{year}-0001) – avec Piano – après réduction")
+    assert amount == 171
+    assert app.finance.report(2026, AccountingBasis.ACCRUAL).income == 171, "the next season is not accrued"

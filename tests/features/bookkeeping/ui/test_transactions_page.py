@@ -23,11 +23,13 @@ from secretariat.features.events.commands import CreateEvent
 from secretariat.features.finance.commands import SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.finance.models import ConversionNote, ReceivableAdjustment
 from secretariat.features.finance.routes import NewTransactionRoute, TransactionsRoute
-from secretariat.features.finance.rows import TransactionFilter
+from secretariat.features.finance.rows import ReceivableFilter, TransactionFilter
 from secretariat.features.finance.rules import AccountingBasis, AdjustmentKind, BookFigure, CategoryKey, CategoryKind
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules import PartyKind
 from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.backdating import on_day
+from tests.helpers.club_year import settle_debt
 from tests.helpers.ui.book_driver import TODAY, BookDriver, show_book
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.treasurer_driver import labels, simplify_amounts
@@ -298,3 +300,21 @@ def test_with_the_tab_hidden_a_route_says_so_and_the_keys_follow_the_tabs_shown(
     assert book.window.header.tab("events").isChecked()
     book.window.go_to(TransactionsRoute())
     assert "désactivée" in labels(book.window.overlay.notice)
+
+
+def test_the_foot_sets_an_early_renewal_apart_as_the_report_does(book: BookDriver) -> None:
+    add_alice(book)
+    book.app.dues.enrol(year=2027)
+    for due in book.app.finance.receivables(ReceivableFilter()):
+        settle_debt(book.app, due.id, "40", TODAY, party_id=due.party_id)
+    add_rent(book, 10)
+    assert book.footer() == "3 lignes · Recettes : 40 · Dépenses : 10 · Différence : 30 · Reçu d’avance : 40"
+    assert book.app.finance.report(2026).result == 30
+    with on_day(book.app, date(2027, 9, 5)):
+        add_rent(book, 15, on=book.app.today)
+        book.window.go_to(TransactionsRoute(TransactionFilter(first_on=date(2027, 9, 1))))
+        settle(book.window)
+        assert book.footer() == (
+            "1 ligne · Recettes : 40 · Dépenses : 15 · Différence : 25 · Reçu d’avance : 40 au début, 0 à la fin"
+        )
+        assert book.app.finance.report(2027).result == 25
