@@ -521,7 +521,7 @@ def test_a_rolling_year_is_to_renew_from_its_anniversary(app: Application, clock
 
 def test_correcting_the_first_month_moves_the_season_with_its_enrolments(app: Application, piano: int) -> None:
     anne = add_person(app, "Anne Roy", activity_ids=(piano,))
-    app.association.update_association(UpdateAssociation(version=app.association.detail().version, year_start_month=2))
+    app.association.update_association(copy_fields(UpdateAssociation, app.association.detail(), year_start_month=2))
     assert (amounts(app, anne), app.dues.unrenewed_ids()) == ({2027: 190}, set())
 
 

@@ -18,7 +18,8 @@ from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
-from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.commands import ChangeState, Readmit
+from secretariat.features.members.models import Party
 from secretariat.features.members.rules import State
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_letters_sample import create_debtors, read_letter_texts
@@ -89,9 +90,10 @@ def test_a_call_asks_what_was_tried_and_what_its_preview_said(app: Application) 
 def test_prorata_and_reduction_are_rounded_once(app: Application, code: str, amount: int, owed: str) -> None:
     """TV-COT-02: half of 229,17 € would be 114,59 €."""
     prepare(app, currency=code)
-    new, back = (add_member(app, name, joined_on=date(2027, 2, 15)) for name in ("Nouvelle", "Revenue"))
-    with app.store.write("Sample") as unit:
-        unit.add(Membership(party_id=back, category_id=COMPANIES, joined_on=date(2019, 1, 1), state=State.RESIGNED))
+    new = add_member(app, "Nouvelle", joined_on=date(2027, 2, 15))
+    back = add_member(app, "Revenue", joined_on=date(2019, 1, 1))
+    app.members.change_state(ChangeState(party_id=back, state=State.RESIGNED, since=date(2020, 1, 1)))
+    app.members.readmit(Readmit(party_id=back, category_id=COMPANIES, joined_on=date(2027, 2, 15)))
     scale_id = app.dues.save_scale(scale(FIRST, lines=(ScaleLineRow(category_id=COMPANIES, amount=Decimal(amount)),)))
     app.dues.call_dues(build_dues_call(scale_id, prorata=Prorata.MONTH, called_on=date(2027, 3, 1)))
     assert app.dues.member_dues(new)[0].called == Decimal(owed)

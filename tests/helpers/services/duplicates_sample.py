@@ -70,12 +70,13 @@ def prepare_duplicates(app: Application) -> DuplicatesSample:
 
 
 def copy_due(app: Application, party_id: int, *, like: int) -> None:
-    """Give a member a copy of the due of the party ``like``."""
-    membership = app.members.member(party_id).memberships[0]
+    """Make the due of a member who was added after the call the same as that of the party ``like``."""
     with app.store.write("Called") as unit:
-        due = Due.column_values(unit.session.query(Due).filter_by(party_id=like).one())
-        overrides = {"party_id": party_id, "membership_id": membership.id, "reference": f"COT-2027-{membership.number}"}
-        unit.add(Due(**due | overrides))
+        due = unit.session.query(Due).filter_by(party_id=party_id).one()
+        model = unit.session.query(Due).filter_by(party_id=like).one()
+        for name, value in Due.column_values(model).items():
+            if name not in ("party_id", "membership_id", "reference"):
+                setattr(due, name, value)
 
 
 def edit(app: Application, party_id: int, **values: Any) -> None:

@@ -41,7 +41,7 @@ def load_record_changes(session: Session, row_changes: Sequence[RowChange]) -> R
             continue
         if "category_id" in before:
             changes.rate_ids.add(party_id)
-        if before.keys() & {"state", "left_on", "joined_on"}:
+        if before.keys() & {Membership.state.key, Membership.left_on.key, Membership.joined_on.key}:
             changes.departure_ids.add(party_id)
         if "joined_on" in before:
             former = before["joined_on"]

@@ -46,9 +46,17 @@ class EnrolmentActions(BaseService):
         """Compute what :meth:`enrol` would do, without saving."""
         with self._store.read() as unit:
             terms = load_season_terms(unit.session, self._today(unit), year)
-            chosen_ids = _choose_members(unit.session, terms, party_ids)
-            return plan_enrolments(
-                unit.session, terms, chosen_ids, with_household=with_household, with_cancelled=party_ids is not None
+            return _combine(
+                [
+                    plan_enrolments(
+                        unit.session,
+                        season,
+                        chosen_ids,
+                        with_household=with_household,
+                        with_cancelled=party_ids is not None,
+                    )
+                    for season, chosen_ids in _choose_members(unit.session, terms, party_ids)
+                ]
             )
 
     def enrol(
@@ -62,8 +70,12 @@ class EnrolmentActions(BaseService):
         with self._store.write("") as unit:
             terms = load_season_terms(unit.session, self._today(unit), year)
             check_can_enrol(unit.session, terms)
-            chosen_ids = _choose_members(unit.session, terms, party_ids)
-            plan = enrol(unit, terms, chosen_ids, with_household=with_household, with_cancelled=party_ids is not None)
+            plan = _combine(
+                [
+                    enrol(unit, season, chosen_ids, with_household=with_household, with_cancelled=party_ids is not None)
+                    for season, chosen_ids in _choose_members(unit.session, terms, party_ids)
+                ]
+            )
             names = [member.name for due in (*plan.dues, *plan.free) for member in due.enrollees]
             if not names and plan.left_out:
                 raise plan.left_out[0].problem
@@ -121,10 +133,23 @@ class EnrolmentActions(BaseService):
             write_activities(unit, activities, season.year)
 
 
-def _choose_members(session: Session, terms: SeasonTerms, party_ids: Collection[int] | None) -> Collection[int]:
-    if party_ids is not None:
-        return party_ids
-    return [party_id for party_id, due in load_renewals(session, terms).items() if due.year == terms.year]
+def _choose_members(
+    session: Session, terms: SeasonTerms, party_ids: Collection[int] | None
+) -> list[tuple[SeasonTerms, set[int]]]:
+    """List whom to enrol on which terms. A member's own rolling year may have begun in the previous season."""
+    renewals = load_renewals(session, terms, party_ids)
+    chosen_ids = set(renewals if party_ids is None else party_ids)
+    earlier_ids = {party_id for party_id, due in renewals.items() if due.year < terms.year} & chosen_ids
+    seasons = [(terms, chosen_ids - earlier_ids)]
+    if earlier_ids:
+        seasons.append((load_season_terms(session, terms.today, terms.year - 1), earlier_ids))
+    return seasons
+
+
+def _combine(plans: Sequence[EnrolmentPlan]) -> EnrolmentPlan:
+    dues = tuple(due for plan in plans for due in plan.dues)
+    free = tuple(due for plan in plans for due in plan.free)
+    return replace(plans[0], dues=dues, free=free)
 
 
 def _confirm_change(season: str, changes: Sequence[DuesChange]) -> bool:
