@@ -21,7 +21,13 @@ from secretariat.features.dues.routes import CallMissingDuesRoute, NewCampaignRo
 from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentBatchLine
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
-from secretariat.features.dues.ui.rates_view import NewRateDialog, NewSeasonDialog, open_new_season_dialog
+from secretariat.features.dues.ui.rates_view import (
+    ActivityPricesDialog,
+    NewRateDialog,
+    NewSeasonDialog,
+    open_activities_dialog,
+    open_new_season_dialog,
+)
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
 from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
@@ -281,6 +287,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
         window, window.context, [window.context.opened.dues.debts()[0].party_id]
     ),
     NewSeasonDialog: lambda window: open_new_season_dialog(window, window.context),
+    ActivityPricesDialog: lambda window: open_activities_dialog(window, window.context, window.context.today().year),
     NewRateDialog: opened_by(lambda window: NewRateDialog(window, window.context, "EUR", None)),
     RequestMissingDuesDialog: lambda window: window.go_to(CallMissingDuesRoute()),
     ExtractDialog: on_meeting(lambda page, detail: page.record_actions.print_actions.open_extract_dialog(detail)),

@@ -36,6 +36,8 @@ class SaveScale:
     name: str
     effective_on: date
     prorata: Prorata = Prorata.NONE
+    late_percent: int | None = None
+    late_from: date | None = None
     lines: tuple[ScaleLineRow, ...] = ()
     reductions: tuple[Reduction, ...] = ()
 
@@ -44,6 +46,8 @@ class SaveScale:
         check.collapse_spaces("name")
         check.require("name", N_("Give the scale a name, for example “Scale 2027”."))
         check.parse_choice("prorata", Prorata)
+        if self.prorata is Prorata.FROM_DATE and not (self.late_percent and self.late_from):
+            check.add_error("prorata", N_("Enter the date from which the price is reduced."))
         if not self.lines:
             check.add_error("lines", N_("Add at least one amount to the scale."))
         for index, error in find_bracket_errors(self.lines).items():

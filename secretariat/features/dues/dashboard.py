@@ -287,6 +287,26 @@ def _iter_headcount_todos(
     )
 
 
+def iter_newcomer_call_todos(app: Application) -> Iterator[TodoItem]:
+    """Yield a to-do item for each year whose calls left before some members were added."""
+    if not app.member_kind.has_organisations:
+        return
+    dues = app.dues_letters.newcomers_to_call()
+    for year, label in {due.year: due.label for due in dues}.items():
+        party_ids = tuple(due.party_id for due in dues if due.year == year)
+        yield TodoItem(
+            key=f"newcomer-calls-{year}",
+            urgency=Urgency.WEEK,
+            owner=TodoOwner.TREASURER,
+            icon="send",
+            tone="info",
+            title=ngettext("{count} dues request to send", "{count} dues requests to send", len(party_ids)),
+            detail=label,
+            verb=_("Write"),
+            route=SendDuesCallRoute(year, party_ids),
+        )
+
+
 def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[TodoItem]:
     """Yield to-do items for the cheques to deposit and for those kept until a date that is near."""
     if waiting.since is not None:

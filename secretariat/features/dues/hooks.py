@@ -26,6 +26,7 @@ from secretariat.features.dues.routes import (
     SendReceivableReceiptsRoute,
     SendReceivableRemindersRoute,
     SendRemindersRoute,
+    SendRenewalLettersRoute,
 )
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
@@ -230,6 +231,13 @@ def _load_campaign_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     return load_campaign_todos(app, now.date())
 
 
+@TODO_ITEMS.implement(FEATURE, order=21)
+def _load_newcomer_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.dues.dashboard import iter_newcomer_call_todos
+
+    return iter_newcomer_call_todos(app)
+
+
 @TODO_ITEMS.implement(FEATURE, order=23)
 def _load_cheque_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     from secretariat.features.dues.dashboard import iter_cheque_todos
@@ -261,8 +269,10 @@ def _list_mailing_kinds() -> Sequence[MailingKind]:
 @COMPOSER_LETTERS.implement(FEATURE)
 def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
     match route:
-        case SendDuesCallRoute(year):
-            return app.dues_letters.prepare_calls(year)
+        case SendDuesCallRoute(year, party_ids):
+            return app.dues_letters.prepare_calls(year, party_ids)
+        case SendRenewalLettersRoute(year, party_ids):
+            return app.dues_letters.prepare_renewals(year, party_ids)
         case RequestHeadcountsRoute():
             return app.dues_letters.prepare_headcount_requests()
         case SendDuesCorrectionsRoute():
@@ -288,6 +298,7 @@ MAILING_TOPICS.add(
         table="campaign", label=N_("Dues"), link_label=N_("See the dues"), find_route=lambda _mailing: DuesRoute()
     ),
 )
+MAILING_TOPICS.add(FEATURE, MailingTopic(table="season", label=N_("Dues")))
 MAILING_TOPICS.add(FEATURE, MailingTopic(table="payment"))
 
 

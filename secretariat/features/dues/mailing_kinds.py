@@ -13,6 +13,8 @@ from secretariat.features.dues.queries.letter_recipients_and_staleness import (
     has_debt_changed,
     has_new_headcounts,
     has_other_debt_changed,
+    has_renewal_price_changed,
+    has_renewed,
     has_reversed_payment,
 )
 from secretariat.features.dues.routes import MemberDuesRoute
@@ -26,6 +28,7 @@ from secretariat.features.dues.text.letter_template_types import (
     HEADCOUNT_REQUEST,
     PAYMENT_REMINDER,
     RECEIPT,
+    RENEWAL,
 )
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECIPIENTS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
@@ -47,6 +50,9 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
         yield letters.prepare_reminders() if template is DUES_REMINDER else letters.prepare_formal_notices()
     elif template is PAYMENT_REMINDER:
         yield letters.prepare_payment_reminders([debt.id for debt in app.dues.other_debts()[:MAX_SAMPLE_RECIPIENTS]])
+    elif template is RENEWAL:
+        year = app.association.period().year
+        yield from map(letters.prepare_renewals, (year, year + 1))
     elif template is RECEIPT:
         yield letters.prepare_receipts([row.id for row in app.dues.payments()[:MAX_SAMPLE_RECIPIENTS]])
     elif years:
@@ -63,6 +69,10 @@ _DEBT_CHECKS: StaleChecks = {**MEMBERS_ONLY, has_debt_changed: StaleReason.OWED}
 _PAYMENT_CHECKS: StaleChecks = {has_reversed_payment: StaleReason.PAYMENT}
 KINDS = (
     _declare(template=DUES_CALL, stale_checks=_DEBT_CHECKS, on_sent=on_calls_sent),
+    _declare(
+        template=RENEWAL,
+        stale_checks={**MEMBERS_ONLY, has_renewed: StaleReason.RENEWED, has_renewal_price_changed: StaleReason.PRICE},
+    ),
     _declare(
         template=HEADCOUNT_REQUEST,
         stale_checks={**MEMBERS_ONLY, has_new_headcounts: StaleReason.ANSWERED},

@@ -76,11 +76,16 @@ class CollectReceivableRoute(DuesRoute):
 
 @dataclass(frozen=True)
 class SendDuesCallRoute(ComposerRoute):
-    """Compose the call for a year's dues."""
+    """Compose the call for a year's dues, by default to all members."""
 
     permission = Permission.MONEY
 
     year: int
+    party_ids: tuple[int, ...] = ()
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.party_ids
 
 
 class RequestHeadcountsRoute(ComposerRoute):

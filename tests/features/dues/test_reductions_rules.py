@@ -56,6 +56,7 @@ def member(headcount: int | None, circumstances: ReductionCriteria = OLD, catego
         headcount=headcount,
         category="Entreprises" if category_id == 1 else "Écoles",
         circumstances=circumstances,
+        enrollees=(Enrollee(party_id=0, membership_id=0, category_id=category_id),),
     )
 
 

@@ -53,3 +53,23 @@ def test_headcounts_are_noted_then_their_calls_corrected(run: Run, demo: Path, t
     }
     called = {row["number"]: row["called"] for row in run_json(run, demo, "dues", "list")}
     assert called[first["number"]] == noted["price"]
+
+
+def test_activities_are_added_then_repriced_for_one_season(run: Run, demo: Path) -> None:
+    year = run_json(run, demo, "dues", "list")[0]["year"]
+    assert str(year) in run("--db", demo, "dues", "activities", "Salon=90", "Club=10").out
+    following = run_json(run, demo, "dues", "activities", "--year", year + 1, "salon=95")
+    assert following == [{"name": "Salon", "amount": "95.00"}, {"name": "Club", "amount": "10.00"}]
+    assert run_json(run, demo, "dues", "activities")[0]["amount"] == "90.00"
+    for wrong in ("Salon", "Salon=x", "Salon=-1"):
+        assert run("--db", demo, "dues", "activities", wrong).code == 1
+
+
+def test_a_year_that_is_not_called_lists_those_enrolled_for_it(run: Run, demo: Path) -> None:
+    first = run_json(run, demo, "dues", "list")[0]
+    year = first["year"] + 1
+    assert run_json(run, demo, "dues", "list", "--year", year) == []
+    assert str(first["year"]) in run("--db", demo, "dues", "enrol", first["number"]).err
+    assert str(year) in run("--db", demo, "dues", "enrol", "--year", year, first["number"]).out
+    (row,) = run_json(run, demo, "dues", "list", "--year", year)
+    assert (row["number"], row.keys()) == (first["number"], first.keys())

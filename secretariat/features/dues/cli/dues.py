@@ -22,6 +22,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import EUR, get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
+from secretariat.features.dues.cli.enrolments import add_enrolment_commands
 from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, CallDues, RecordPayment, StartSeason
 from secretariat.features.dues.rows import DueRow, format_due_status
 from secretariat.features.dues.rules import split_payment
@@ -56,6 +57,8 @@ def add_commands(commands: Any) -> None:
     rates_parser = add_command(dues, "rates", set_rates, _("show the rates, or add and change some"), has_json=True)
     rates_parser.add_argument("rates", nargs="*", metavar=_("NAME=AMOUNT[/household]"))
     rates_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+
+    add_enrolment_commands(dues)
 
     call_parser = add_command(dues, "call", call_dues, _("request a year’s dues from all active members"))
     call_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
@@ -139,13 +142,16 @@ def list_debts(context: CommandContext, arguments: Any) -> None:
 
 def list_dues(context: CommandContext, arguments: Any) -> None:
     """Print a year's dues with the totals called, received and late."""
-    detail = context.app.dues.campaign_detail(arguments.year)
+    from secretariat.features.dues.queries.campaigns import compute_campaign_figures
+
+    rows = context.app.dues.enrolled_dues(arguments.year)
+    currency = context.app.association.detail().currency
     if arguments.json:
-        echo_json_rows(detail.rows, "reference number name names year label called paid balance due_on standing")
+        echo_json_rows(rows, "reference number name names year label called paid balance due_on standing")
         return
 
     def format_amount(amount: Any) -> str:
-        return format_money(amount, detail.currency)
+        return format_money(amount, currency)
 
     is_automatic = not context.app.member_kind.has_organisations
     echo_table(
@@ -168,10 +174,10 @@ def list_dues(context: CommandContext, arguments: Any) -> None:
                 format_short_date(row.due_on),
                 format_due_status(row),
             )
-            for row in detail.rows
+            for row in rows
         ],
     )
-    figures = detail.figures
+    figures = compute_campaign_figures(rows)
     echo(
         _(
             N_("Expected {called}, received {collected}, late {late}.")
@@ -219,7 +225,7 @@ def call_dues(context: CommandContext, arguments: Any) -> None:
     """Create a year's dues for all active members, and report the members left out."""
     dues = context.app.dues
     if not context.app.member_kind.has_organisations:
-        echo(_("The members owe their rate from the start of the year. Use “calls” to write to them."))
+        echo(_("Members owe their dues once enrolled. Use “dues enrol”, then “calls” to write to them."))
         return
     draft = dues.campaign_draft(arguments.year)
     if draft.scale_id is None:

@@ -44,7 +44,9 @@ def add_commands(commands: Any) -> None:
         metavar=_("CATEGORY[:FROM]=AMOUNT"),
         help=_("all the amounts of a category, each from its headcount on"),
     )
-    add_parser.add_argument("--prorata", choices=[prorata.value for prorata in Prorata])
+    add_parser.add_argument(
+        "--prorata", choices=[prorata.value for prorata in Prorata if prorata is not Prorata.FROM_DATE]
+    )
     add_parser.add_argument("--dry-run", action="store_true", help=_("show the result without saving"))
 
     counts = add_command_group(commands, "headcounts", _("manage declared headcounts and correct the dues"))
@@ -114,6 +116,8 @@ def add_scale(context: CommandContext, arguments: Any) -> None:
         effective_on=parse_date(arguments.day, DateTense.COMING, app.today),
         lines=(*new_lines, *unchanged_lines),
         prorata=Prorata(arguments.prorata or (latest.prorata if latest else Prorata.NONE)),
+        late_percent=latest.late_percent if latest else None,
+        late_from=latest.late_from if latest else None,
         reductions=latest.reductions if latest else (),
     )
     forecast = app.dues.simulate_scale(copy_fields(SimulateScale, scale))

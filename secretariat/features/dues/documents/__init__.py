@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from datetime import date
 from decimal import Decimal
 
 from secretariat.core.i18n import _, pgettext
@@ -20,18 +21,21 @@ from secretariat.pdf.letter_content import LetterTable, PaymentInstructions, Rep
 _MAX_REFERENCE_LENGTH = 140
 
 
-def build_dues_table(dues: Sequence[DueRow], currency: str) -> LetterTable:
+def build_dues_table(dues: Sequence[DueRow], currency: str, on: date) -> LetterTable:
     """Build a letter table with one row per due, and a total if there are several."""
 
     def format_sum(amounts: Iterable[Decimal]) -> str:
         total = sum(amounts, ZERO)
         return format_money(total, currency) if total else NOTHING
 
+    date_title = _("Requested on")
+    if all(due.is_automatic or not due.is_due for due in dues):
+        date_title = _("Owed since") if all(due.called_on <= on for due in dues) else _("Owed from")
     return LetterTable(
         titles=(
             pgettext("one year", "Dues") if dues[0].is_due else _("For"),
             _("Reference"),
-            _("Owed since") if all(due.is_automatic or not due.is_due for due in dues) else _("Requested on"),
+            date_title,
             _("Amount"),
             _("Received"),
             _("Left to pay"),

@@ -1,15 +1,15 @@
-"""Render the letters about dues: calls, reminders, formal notices, receipts and certificates."""
+"""Render the letters about dues: calls, renewals, reminders, formal notices, receipts and certificates."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from typing import Any
 
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_long_date, format_money
+from secretariat.core.locale_formatting import format_date, format_list, format_long_date, format_money
 from secretariat.features.dues.documents import (
     build_dues_table,
     build_headcount_coupon,
@@ -17,10 +17,12 @@ from secretariat.features.dues.documents import (
     build_payments_table,
     join_due_references,
 )
+from secretariat.features.dues.queries.season_prices import PlannedDue
 from secretariat.features.dues.rows import DueRow, Payer
 from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rules import MIN_PAYMENT_TERM
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome, get_headcount_date
+from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.reminder_schedule import REMINDER_GRACE_PERIOD, ReminderLevel, list_reminder_dates
 from secretariat.features.dues.text import (
     format_due_period,
@@ -31,6 +33,7 @@ from secretariat.features.dues.text import (
     format_payments_total,
     format_reminders_phrase,
 )
+from secretariat.features.dues.text.enrolment_phrases import format_activities_phrase, format_applied_discount
 from secretariat.features.dues.text.letter_template_types import (
     COUPON,
     DEBTS_TABLE,
@@ -60,7 +63,7 @@ class DebtLetters(LetterCorrespondence):
         """Build the debtor's dues table or payment instructions; return None for other placeholders."""
         debtor = self.debtors[addressee.party_id]
         if placeholder in (DUES_TABLE, DEBTS_TABLE):
-            return build_dues_table(debtor.dues, self.stationery.association.currency)
+            return build_dues_table(debtor.dues, self.stationery.association.currency, self.stationery.on)
         if placeholder == PAYMENT_INSTRUCTIONS:
             return build_payment_instructions(
                 self.stationery.association, debtor.owed, join_due_references(debtor.dues)
@@ -91,6 +94,8 @@ class DuesCallLetters(DebtLetters):
     """Render the call for one year's dues, including unpaid dues of earlier years."""
 
     year: int
+    enrollees: Mapping[int, tuple[Enrollee, ...]] = field(default_factory=dict)  # by due id
+    activity_names: Mapping[int, str] = field(default_factory=dict)
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the headcount coupon for a due with a bracket, or else the inherited block."""
@@ -103,23 +108,63 @@ class DuesCallLetters(DebtLetters):
         """Add the due's year, amount, period, headcount, reduction and arrears to the template values."""
         debtor, due = self.debtors[addressee.party_id], self._get_due(addressee)
         count = due.headcount if due.bracket else 0
+        enrollees = self.enrollees.get(due.id, ())
+        due_on = due.due_on
+        if due.is_automatic or (due.awaits_call and due.overdue):
+            # Such a due became payable without a call, but a call gives time to pay.
+            due_on = max(due_on, self.stationery.on + MIN_PAYMENT_TERM)
         return {
             **super().build_extra_values(addressee),
             **self._build_dues_values(debtor, [due]),
-            # An automatic due is payable from its first day, but a call gives time to pay.
-            "due_on": format_date(
-                max(due.due_on, self.stationery.on + MIN_PAYMENT_TERM) if due.is_automatic else due.due_on
-            ),
+            "due_on": format_date(due_on),
             "year": due.label,
             "called": self._format_money(due.called),
             "period": format_due_period(due),
             "headcount": ngettext("{count} employee", "{count} employees", count) if count else "",
             "reduction": due.reduction,
+            "activities": format_activities_phrase(enrollees, self.activity_names),
+            "discount": format_applied_discount(enrollees, due.reduction, self.stationery.association.currency),
             "earlier_dues": format_earlier_dues([other for other in debtor.dues if other is not due]),
         }
 
     def _get_due(self, addressee: Addressee) -> DueRow:
         return next(due for due in self.debtors[addressee.party_id].dues if due.year == self.year)
+
+
+@dataclass(frozen=True, kw_only=True)
+class RenewalLetters(LetterCorrespondence):
+    """Render the invitations to renew; ``renewals`` and their members' ``credits`` are by the reader's party id."""
+
+    renewals: Mapping[int, PlannedDue]
+    credits: Mapping[int, Decimal]
+    activity_names: Mapping[int, str]
+
+    def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the payment instructions. No due exists yet, so the reference is the season and the member's name."""
+        due = self.renewals[addressee.party_id]
+        to_pay = due.owed - self.credits[addressee.party_id]
+        if placeholder != PAYMENT_INSTRUCTIONS or to_pay <= 0:
+            return None
+        reference = f"{pgettext('column', 'Dues {year}', year=due.label)} {due.enrollees[0].name}"
+        return build_payment_instructions(self.stationery.association, to_pay, reference)
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Build the template values for the season, those who would renew and the amount expected."""
+        due = self.renewals[addressee.party_id]
+        credit = self.credits[addressee.party_id]
+        currency = self.stationery.association.currency
+        membership = _("your membership")
+        if len(due.enrollees) > 1 or due.enrollees[0].is_minor or self.readers[addressee.party_id].is_organisation:
+            membership = _("the membership of {member}", member=format_list([member.name for member in due.enrollees]))
+        return {
+            "year": due.label,
+            "period": _("from {start} to {end}", start=format_date(due.starts_on), end=format_date(due.ends_on)),
+            "membership": membership,
+            "expected": format_money(due.owed, currency),
+            "credit": format_money(credit, currency) if credit else "",
+            "activities": format_activities_phrase(due.enrollees, self.activity_names),
+            "discount": format_applied_discount(due.enrollees, due.reduction, currency),
+        }
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -292,6 +337,8 @@ class DuesCertificateLetters(ReceiptLetters):
     """Render certificates stating to third parties that a member has paid one year's dues."""
 
     year: int
+    enrollees: Mapping[int, tuple[Enrollee, ...]]  # by due id
+    activity_names: Mapping[int, str]
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Build the template values for the due's year, period, amount and payment dates."""
@@ -301,6 +348,7 @@ class DuesCertificateLetters(ReceiptLetters):
             "year": due.label,
             "period": format_due_period(due),
             "called": _("{amount} for the household", amount=amount) if due.covered else amount,
+            "activities": format_activities_phrase(self.enrollees.get(due.id, ()), self.activity_names),
             "paid": format_payment_dates(
                 [
                     payment

@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.column_types import Cents
 from secretariat.features.association.queries import load_currency
-from secretariat.features.dues.models import Due
+from secretariat.features.dues.models import Due, Scale
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.enrolments import load_enrollees_by_due
@@ -91,11 +91,14 @@ def _load_headcount_records(
             Due.category_id,
             Due.headcount,
             Due.full_amount,
-            Membership.joined_on,
+            Scale.late_percent,
+            Scale.late_from,
             latest.scalar_subquery().label("latest"),
             day.scalar_subquery().label("counted_on"),
         )
+        .select_from(Due)
         .join(Membership, Membership.id == Due.membership_id)
+        .join(Scale, Scale.id == detail.campaign.scale_id)
         .where(
             Due.campaign_id == detail.campaign.id,
             Due.bracket != "",
@@ -141,13 +144,13 @@ def _add_rows(
 
 def _build_row(detail: HeadcountDetail, due: DueRow, record: Any, enrollees: tuple[Enrollee, ...]) -> DueHeadcountRow:
     assert detail.campaign is not None
-    later = [
-        line for line in due.lines[bool(due.reduction) :] if line.former_headcount is None and not line.is_automatic
-    ]
+    later = [line for line in due.lines if line.former_headcount is None and not line.is_automatic]
     basis = copy_fields(
         DueBasis,
         due,
         prorata=detail.campaign.prorata,
+        late_percent=record.late_percent,
+        late_from=record.late_from,
         enrollees=enrollees,
         is_invoiced=bool(due.invoice),
         tax=_sum_lines(due.lines, AdjustmentKind.VAT),

@@ -7,7 +7,7 @@ from datetime import date
 from functools import cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy import ColumnElement, case, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
@@ -23,7 +23,7 @@ from secretariat.features.dues.rules.expected_payments import (
     find_next_due_date,
     get_last_day_to_pay,
 )
-from secretariat.features.dues.rules.reminder_schedule import NOTICE, REMINDER
+from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.finance.models import (
     Invoice,
@@ -126,7 +126,7 @@ def load_due_rows(
             Due.is_disputed,
             Due.cancelled_on,
             Due.reason,
-            Campaign.sent_on,
+            _select_call_sent_on(),
             ledger.paid,
             ledger.last_paid_on,
             reminded,
@@ -224,7 +224,8 @@ def load_due_rows(
                 if is_cancelled
                 else compute_single_due_status(amount, received, term if parts else last_day, on),
                 last_paid_on=last_paid_on,
-                last_sent_on=sent_on if sent_on is not None and called_on <= sent_on else None,
+                last_sent_on=sent_on,
+                awaits_call=origin is DuesOrigin.UNCALLED and sent_on is None,
                 reminded_on=reminded_on
                 if reminded_on is not None
                 and (reminded_on > due_on or (reminded_on == due_on and origin is DuesOrigin.AUTOMATIC))
@@ -261,6 +262,23 @@ def _load_adjustments(
     for line in session.scalars(query.order_by(ReceivableAdjustment.id)):
         adjustments[line.receivable_id] = (*adjustments.get(line.receivable_id, ()), copy_fields(DueChange, line))
     return adjustments
+
+
+@cache_statement
+def _select_call_sent_on() -> ColumnElement[Any]:
+    """Build the SQL expression for the date on which a due's call was sent, alone or with its campaign's."""
+    own_letter = (
+        select(func.max(Message.sent_on))
+        .join(Mailing, Mailing.id == Message.mailing_id)
+        .where(Message.party_id == Due.party_id, Mailing.kind == CALL, Mailing.about_id == Due.campaign_id)
+        .scalar_subquery()
+    )
+    return case(
+        (Due.called_on < Campaign.sent_on, Campaign.sent_on),
+        # She may have been added after the calls left, even on the same day.
+        (Due.origin == DuesOrigin.UNCALLED, own_letter),
+        (Due.called_on == Campaign.sent_on, Campaign.sent_on),
+    )
 
 
 @cache_statement

@@ -97,9 +97,7 @@ def plan_enrolments(
     if not members:
         return EnrolmentPlan(terms=terms, currency=load_currency(session).code)
     prices = SeasonPrices(session, terms)
-    groups: dict[Hashable, list[Enrollee]] = {}
-    for member in _add_options(session, prices, members):
-        groups.setdefault(prices.get_sharing_key(member), []).append(member)
+    groups = group_by_due(session, prices, members)
     household_dues = _load_household_dues(session, prices, members)
     planned: list[PlannedDue] = []
     left_out: list[UncallableMember] = []
@@ -198,6 +196,14 @@ def _load_members_to_enrol(
         )
         conditions.append(Party.id.in_(party_ids) | Party.id.in_(housemates.correlate(None)))
     return load_members(session, terms.priced_on, *conditions)
+
+
+def group_by_due(session: Session, prices: SeasonPrices, members: Iterable[Enrollee]) -> dict[Hashable, list[Enrollee]]:
+    """Group by sharing key the members who would owe one due, with the activities and discounts of their records."""
+    groups: dict[Hashable, list[Enrollee]] = {}
+    for member in _add_options(session, prices, members):
+        groups.setdefault(prices.get_sharing_key(member), []).append(member)
+    return groups
 
 
 def _add_options(session: Session, prices: SeasonPrices, members: Iterable[Enrollee]) -> Iterator[Enrollee]:

@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, Select, case, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
-from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
+from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.reminder_schedule import CALL
@@ -83,6 +83,21 @@ def load_later_joiner_ids(session: Session, year: int) -> frozenset[int]:
     """Load the party ids of those who joined for a later season than ``year``, and so have nothing to renew."""
     query = select(Enrolment.party_id).group_by(Enrolment.party_id).having(func.min(Enrolment.year) > year)
     return frozenset(session.scalars(query))
+
+
+def joins_later_season(day: date) -> ColumnElement[bool]:
+    """Build the SQL condition that a club's membership was taken for a season that starts after a date."""
+    enrolled = exists().where(Enrolment.party_id == Membership.party_id, Enrolment.year == Campaign.year)
+    joined_on = func.coalesce(Membership.joined_on, day)
+    # Having no enrolment says nothing of a season whose dues the file does not hold, nor of an older member.
+    joined_that_season = exists().where(
+        Campaign.starts_on <= day, Campaign.ends_on >= day, Campaign.starts_on <= joined_on
+    )
+    return (
+        enrolled.where(Campaign.starts_on > day, Campaign.origin == DuesOrigin.AUTOMATIC)
+        & ~enrolled.where(Campaign.starts_on <= day)
+        & ((joined_on > day) | joined_that_season)
+    )
 
 
 def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -> list[Enrollee]:

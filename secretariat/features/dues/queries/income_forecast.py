@@ -9,14 +9,14 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import SimulateScale
-from secretariat.features.dues.queries.enrolments import select_headcount_on
+from secretariat.features.dues.queries.enrolment_plan import group_by_due
+from secretariat.features.dues.queries.enrolments import load_members
 from secretariat.features.dues.queries.scales import load_scale_detail
-from secretariat.features.dues.queries.season_prices import load_reduction_criteria
+from secretariat.features.dues.queries.season_prices import SeasonPrices, load_reduction_criteria, load_season_terms
 from secretariat.features.dues.rows.scales_and_headcounts import ScaleDetail
 from secretariat.features.dues.rules.income_forecast import Forecast, LiableMember, Tariff, compute_forecast
-from secretariat.features.members.models import Category, Membership, Party
-from secretariat.features.members.queries.households import load_household_ids
-from secretariat.features.members.rules import State
+from secretariat.features.dues.rules.pricing import put_holder_first
+from secretariat.features.members.models import Category
 
 _DAY = timedelta(days=1)
 
@@ -25,7 +25,8 @@ def load_forecast(session: Session, draft: SimulateScale, on: date) -> Forecast:
     """Forecast the income of a draft scale from the members on a date."""
     scales = load_scale_detail(session)
     tariff = Tariff(starts_on=_find_first_day(scales, draft), lines=draft.lines, reductions=draft.reductions)
-    return compute_forecast(_load_liable_members(session, on), tariff, get_currency(scales.currency))
+    year = scales.get_membership_year(max(tariff.starts_on, on)).year
+    return compute_forecast(_load_liable_members(session, on, year), tariff, get_currency(scales.currency))
 
 
 def _find_first_day(detail: ScaleDetail, draft: SimulateScale) -> date:
@@ -37,32 +38,23 @@ def _find_first_day(detail: ScaleDetail, draft: SimulateScale) -> date:
     return year.starts_on
 
 
-def _load_liable_members(session: Session, on: date) -> list[LiableMember]:
+def _load_liable_members(session: Session, on: date, year: int) -> list[LiableMember]:
     """Load the active members who would owe dues; a household with a household rate counts once."""
     criteria = load_reduction_criteria(session)
-    query = (
-        select(Party.id, Category.id, Category.name, select_headcount_on(on))
-        .select_from(Membership)
-        .join(Party, Party.id == Membership.party_id)
-        .join(Category, Category.id == Membership.category_id)
-        .where(Membership.state == State.ACTIVE)
-        .order_by(Party.sort_key, Party.id)
-    )
-    members = [
-        LiableMember(
-            id=id_,
-            category_id=category_id,
-            category=category,
-            headcount=headcount,
-            circumstances=criteria[id_],
+    rate_names = dict(session.execute(select(Category.id, Category.name)).all())
+    prices = SeasonPrices(session, load_season_terms(session, on, year))
+    members = [member for member in load_members(session, on) if member.party_id in criteria]
+    liable = []
+    for group in group_by_due(session, prices, members).values():
+        enrollees = put_holder_first(group)
+        holder = enrollees[0]
+        member = LiableMember(
+            id=holder.party_id,
+            category_id=holder.category_id,
+            category=rate_names[holder.category_id],
+            headcount=holder.headcount,
+            circumstances=criteria[holder.party_id],
+            enrollees=enrollees,
         )
-        for id_, category_id, category, headcount in session.execute(query)
-        if id_ in criteria
-    ]
-    household_ids = load_household_ids(session)
-    shared_ids = set(session.scalars(select(Category.id).where(Category.is_per_household)))
-    payers: dict[object, LiableMember] = {}
-    for member in members:
-        is_shared = member.category_id in shared_ids and member.id in household_ids
-        payers.setdefault((household_ids[member.id], member.category_id) if is_shared else member.id, member)
-    return list(payers.values())
+        liable.append(member)
+    return liable

@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import case, func, select
+from sqlalchemy import case, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
@@ -20,15 +20,18 @@ from secretariat.features.association.queries import (
     load_time_zone,
 )
 from secretariat.features.dues.hookspecs import DEBTOR_EMAILS, PROBABLE_PAYMENTS
-from secretariat.features.dues.models import Due
+from secretariat.features.dues.models import ActivityPrice, Campaign, Due, Enrolment, ScaleLine
 from secretariat.features.dues.queries.balance_sql import select_payments_of_dues
-from secretariat.features.dues.queries.due_balances import load_dues_paid_by
+from secretariat.features.dues.queries.due_balances import load_dues_paid_by, load_unpaid_dues
+from secretariat.features.dues.queries.enrolment_plan import load_renewals
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.payments_and_credits import load_open_charges, load_payment_rows
+from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows import DueRow, Payer
 from secretariat.features.dues.rows.debts import BouncedPayment, Debtor
 from secretariat.features.dues.rows.deposit_slips_and_batches import PayerKey, get_payer_key
+from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.reminder_schedule import (
     CALL,
     NOTICE,
@@ -60,7 +63,7 @@ from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage, has_changed_since_mailing
 from secretariat.features.mail.rows import build_guest_recipient
 from secretariat.features.mail.rules import SENT_STATES, UNDELIVERED_STATES, MessageState
-from secretariat.features.members.models import Headcount, Membership
+from secretariat.features.members.models import Headcount, MemberActivity, MemberDiscount, Membership
 from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.features.members.rows import MemberAddressee
@@ -97,6 +100,23 @@ def load_debtors(
         for party_id, reader in load_addressees(session, on, DUES_RECIPIENT_ROLES, owed).items()
     )
     return tuple(sorted(debtors, key=lambda debtor: (debtor.reader.sort_key, debtor.reader.party_id)))
+
+
+def load_newcomers_to_call(session: Session, on: date) -> tuple[DueRow, ...]:
+    """Load the unpaid dues made outside a call that has left, whose members were sent neither a call nor an invoice."""
+    calls = exists().where(Mailing.kind == CALL, Mailing.about_id == Campaign.id).correlate(Campaign, Due)
+    has_own_call = calls.where(
+        Message.mailing_id == Mailing.id, Message.party_id == Due.party_id, Message.state != MessageState.WITHDRAWN
+    )
+    query = (
+        select(Due.id)
+        .join(Campaign, Campaign.id == Due.campaign_id)
+        .where(Campaign.origin == DuesOrigin.CALL, Campaign.closed_on.is_(None), Campaign.ends_on >= on)
+        .where(Campaign.sent_on.is_not(None) | (Campaign.due_on < on) | calls)
+        .where(Due.origin == DuesOrigin.UNCALLED, ~has_own_call)
+    )
+    dues = load_unpaid_dues(session, on, Due.id.in_(query.correlate(None)))
+    return tuple(due for due in dues if due.awaits_call and not (due.invoice or due.has_left))
 
 
 def load_other_debtors(session: Session, on: date, debts: Iterable[DueRow]) -> tuple[Debtor, ...]:
@@ -281,6 +301,32 @@ def has_debt_changed(outgoing: PendingMessage) -> bool:
         return True
     # An automatic due that is not owed after all is deleted, or handed to another member of the household.
     return has_automatic_dues(outgoing.session) and not load_open_charges(outgoing.session, outgoing.party_ids)
+
+
+def has_renewed(outgoing: PendingMessage) -> bool:
+    """Return whether a recipient of a renewal letter was enrolled for its season after it was written."""
+    of_season = Enrolment.year == outgoing.mailing.about_id
+    return outgoing.has_changed(Enrolment, of_season & Enrolment.party_id.in_(outgoing.party_ids))
+
+
+def has_renewal_price_changed(outgoing: PendingMessage) -> bool:
+    """Return whether the amount in a renewal letter is no longer expected, or what it comes from has changed."""
+    terms = load_season_terms(outgoing.session, outgoing.at.date(), outgoing.mailing.about_id)
+    renewals = load_renewals(outgoing.session, terms, outgoing.party_ids)
+    if not renewals.keys() >= set(outgoing.party_ids):
+        return True
+    members = [member for due in renewals.values() for member in due.enrollees]
+    rate_ids = {member.category_id for member in members}
+    activity_ids = {activity_id for member in members for activity_id in member.activities}
+    sources = (
+        (Membership, Membership.party_id.in_(renewals)),
+        (MemberActivity, MemberActivity.party_id.in_(renewals)),
+        (MemberDiscount, MemberDiscount.party_id.in_(renewals)),
+        (ScaleLine, (ScaleLine.scale_id == terms.scale_id) & ScaleLine.category_id.in_(rate_ids)),
+        (ActivityPrice, ActivityPrice.activity_id.in_(activity_ids)),
+        (Enrolment, Enrolment.due_id.in_({due.due_id for due in renewals.values() if due.due_id})),
+    )
+    return any(outgoing.has_changed(model, condition) for model, condition in sources)
 
 
 def has_other_debt_changed(outgoing: PendingMessage) -> bool:

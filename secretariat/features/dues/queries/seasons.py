@@ -10,9 +10,17 @@ from sqlalchemy.orm import Session
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
-from secretariat.features.dues.queries.rates import find_year_scale, get_late_joining, load_period, load_rates
+from secretariat.features.dues.queries.rates import (
+    find_year_scale,
+    get_late_joining,
+    load_activities,
+    load_period,
+    load_rates,
+)
 from secretariat.features.dues.rows import SeasonDraft
+from secretariat.features.members.models import MemberDiscount, Membership
 from secretariat.features.members.queries import count_active_members
+from secretariat.features.members.rules import State
 
 _LATE_START = timedelta(days=183)
 _DAY = timedelta(days=1)
@@ -31,6 +39,8 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
         if not is_carried_over or today > period.starts_on + _LATE_START:
             period = load_period(session, period.ends_on + _DAY)
     scale = find_year_scale(session, period)
+    active_ids = select(Membership.party_id).where(Membership.state == State.ACTIVE)
+    discount_years = session.scalars(select(MemberDiscount.year).where(MemberDiscount.party_id.in_(active_ids))).all()
     return SeasonDraft(
         period=period,
         previous=load_period(session, period.starts_on - _DAY),
@@ -39,6 +49,9 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
         member_count=count_active_members(session, today),
         currency=load_currency(session).code,
         late_joining=get_late_joining(scale),
+        activities=load_activities(session, period.year),
+        lasting_discount_count=discount_years.count(None),
+        ending_discount_count=discount_years.count(period.year - 1),
     )
 
 

@@ -16,7 +16,7 @@ from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rules import Charge, DuesOrigin, DuesStatus, Prorata
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.pricing import LateJoining
-from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.finance.rules import ZERO, AdjustmentKind, PaymentMethod, PaymentReversal
@@ -91,6 +91,7 @@ class DueRow:
     invoice: str = ""  # number of the uncancelled invoice
     reduction_percent: int | None = None
     is_automatic: bool = False  # owed without a call
+    awaits_call: bool = False  # enrolled outside the call, and sent none since
     covered: tuple[CoveredMember, ...] = ()  # the other members of a household that shares this due
     is_due: bool = True
 
@@ -108,7 +109,8 @@ class DueRow:
     @property
     def reduction(self) -> str:
         """Return the name of the reduction rule applied when the due was called; empty if none."""
-        if self.reduction_percent and self.lines and self.lines[0].kind is AdjustmentKind.REDUCTION:
+        # The rule leaves no line if the member's discount was better. Its name ends with its percentage.
+        if self.reduction_percent and self.lines and self.lines[0].is_automatic and self.lines[0].reason.endswith("%"):
             return self.lines[0].reason
         return ""
 
@@ -362,6 +364,8 @@ class ScaleRow:
     lines: tuple[ScaleLineRow, ...]
     years: tuple[int, ...]
     reductions: tuple[Reduction, ...] = ()
+    late_percent: int | None = None
+    late_from: date | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -416,3 +420,6 @@ class SeasonDraft:
     member_count: int
     currency: str
     late_joining: LateJoining
+    activities: tuple[PricedActivity, ...]
+    lasting_discount_count: int
+    ending_discount_count: int  # those granted for the previous season only

@@ -53,6 +53,8 @@ class DueBasis:
     full_amount: Decimal
     reduction_percent: int | None = None
     prorata: Prorata = Prorata.NONE
+    late_percent: int | None = None
+    late_from: date | None = None
     enrollees: tuple[Enrollee, ...]
     starts_on: date
     ends_on: date
@@ -68,7 +70,8 @@ class DueBasis:
         The prorata and reduction of the call apply to both amounts. The due never goes below zero, and a change already
         made by hand is not repeated.
         """
-        formula = copy_fields(PriceFormula, self, late_joining=LateJoining(self.prorata), currency=currency)
+        late_joining = LateJoining(self.prorata, self.late_percent, self.late_from)
+        formula = copy_fields(PriceFormula, self, late_joining=late_joining, currency=currency)
         new = formula.compute(full_amount, self.enrollees, self.reduction_percent)
         old = formula.compute(self.full_amount, self.enrollees, self.reduction_percent)
         net = self.called - self.tax

@@ -10,8 +10,9 @@ from decimal import Decimal
 from functools import cached_property
 
 from secretariat.core.errors import UserError
-from secretariat.core.money import Currency, round_half_up
-from secretariat.features.dues.rules.reductions import Reduction, ReductionCriteria, apply_discount, find_best_reduction
+from secretariat.core.money import Currency
+from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
+from secretariat.features.dues.rules.reductions import Reduction, ReductionCriteria, find_best_reduction
 from secretariat.features.dues.rules.scale_brackets import (
     MissingHeadcountError,
     ScaleLineRow,
@@ -23,27 +24,25 @@ from secretariat.features.finance.rules import ZERO
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LiableMember:
-    """Hold an active member with the data that determines its dues."""
+    """Hold an active member with the data that determines its dues; ``enrollees`` share them, holder first."""
 
     id: int  # party id
     category_id: int
     category: str
     headcount: int | None
     circumstances: ReductionCriteria
+    enrollees: tuple[Enrollee, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DuesPrice:
-    """Hold a member's full-year dues: the amount of the scale ``line`` minus the reduction."""
+    """Hold a member's full-year dues, and the ``discount`` that the scale's reduction took off them."""
 
     member: LiableMember
     line: ScaleLineRow
     reduction: Reduction | None
     amount: Decimal
-
-    @property
-    def discount(self) -> Decimal:
-        return self.line.amount - self.amount
+    discount: Decimal
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -59,18 +58,20 @@ class Tariff:
         return group_lines_by_category(self.lines)
 
     def compute_price(self, member: LiableMember, currency: Currency) -> DuesPrice:
-        """Compute a member's full-year dues, with the best reduction.
+        """Compute a member's full-year dues, with activities and the best reduction or discount.
 
         Raises ``MissingScaleLineError`` or ``MissingHeadcountError``.
         """
         line = find_scale_line(self._lines.get(member.category_id, ()), member.headcount, member.category)
-        rule = (
-            find_best_reduction(self.reductions, member.circumstances, self.starts_on, line.amount)
-            if line.amount
-            else None
+        rule = find_best_reduction(self.reductions, member.circumstances, self.starts_on, line.amount)
+        formula = PriceFormula(
+            late_joining=LateJoining(), starts_on=self.starts_on, ends_on=date.max, currency=currency
         )
-        amount = round_half_up(apply_discount(line.amount, rule.percent), currency) if rule else line.amount
-        return DuesPrice(member=member, line=line, reduction=rule, amount=amount)
+        before = formula.compute(line.amount, member.enrollees)
+        amount = formula.compute(line.amount, member.enrollees, rule.percent) if rule else before
+        if amount == before:
+            rule = None
+        return DuesPrice(member=member, line=line, reduction=rule, amount=amount, discount=before - amount)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -116,7 +117,7 @@ def compute_forecast(members: Iterable[LiableMember], tariff: Tariff, currency: 
             without_line[member.category] += 1
             continue
         in_line[price.line] += 1
-        if price.line.amount > 0:
+        if price.line.amount > 0 or (price.line.amount == 0 and price.amount):
             prices.append(price)
     return Forecast(
         tariff=tariff,

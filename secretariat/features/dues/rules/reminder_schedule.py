@@ -19,6 +19,8 @@ OTHER_REMINDER = "payment_reminder"
 
 REMINDER_GRACE_PERIOD = timedelta(days=15)
 """Minimum interval between two letters, and the time allowed for an answer or a direct debit."""
+SEASON_TOPIC = "season"
+"""What renewal letters are about, with its starting year as the id: it may have no campaign yet."""
 
 
 class ReminderLevel(TextChoices):

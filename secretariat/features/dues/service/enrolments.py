@@ -4,19 +4,24 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import partial
 
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.queries import has_automatic_dues
 from secretariat.features.association.rules.quorum_and_statutory_dates import MembershipPeriod
 from secretariat.features.dues.commands import ChangeEnrolment
-from secretariat.features.dues.models import Enrolment
+from secretariat.features.dues.models import Due, Enrolment
+from secretariat.features.dues.queries.campaigns import load_campaign_rows
+from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan, load_renewals, plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.rates import find_open_next_season, load_activities, load_period
 from secretariat.features.dues.queries.season_prices import SeasonTerms, load_season_terms
+from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.activities import write_activities
@@ -24,7 +29,7 @@ from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.dues.service.rates import load_season_to_price
 from secretariat.features.dues.service.repricing import DuesChange, Repricing, format_changes
-from secretariat.features.members.models import Category
+from secretariat.features.members.models import Category, Party
 from secretariat.features.members.mutations.dues_options import check_discount
 
 
@@ -93,6 +98,17 @@ class EnrolmentActions(BaseService):
         with self._store.read() as unit:
             conditions = (Enrolment.party_id == party_id, Enrolment.year == year)
             return next(iter(load_enrollees(unit.session, self._today(unit), *conditions).values()), None)
+
+    def enrolled_dues(self, year: int | None = None) -> tuple[DueRow, ...]:
+        """Load by name the dues of a season's enrolments. Where dues are called, the default is the latest call."""
+        with self._store.read() as unit:
+            session = unit.session
+            today = self._today(unit)
+            if year is None:
+                calls = () if has_automatic_dues(session) else load_campaign_rows(session)
+                year = calls[0].year if calls else load_period(session, today).year
+            due_ids = select(Enrolment.due_id).where(Enrolment.year == year).correlate(None)
+            return load_due_rows(session, today, Due.id.in_(due_ids), order_by=(Party.sort_key, Due.id))
 
     def change_enrolment(self, command: ChangeEnrolment) -> None:
         """Correct one season's enrolment and leave the member's record as it is.

@@ -27,15 +27,19 @@ from secretariat.features.dues.documents.letters import (
     PaymentReminderLetters,
     ReceiptLetters,
     ReminderLetters,
+    RenewalLetters,
 )
 from secretariat.features.dues.hookspecs import CALL_ENCLOSURES, NEXT_VOTES
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import select_payments_of_dues
 from secretariat.features.dues.queries.declared_headcounts import load_headcount_detail
+from secretariat.features.dues.queries.enrolment_plan import load_renewals
+from secretariat.features.dues.queries.enrolments import load_enrollees_by_due
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.letter_recipients_and_staleness import (
     find_acknowledged_payers,
     load_debtors,
+    load_newcomers_to_call,
     load_other_debtors,
     load_payers,
     load_payment_request_ids,
@@ -43,10 +47,12 @@ from secretariat.features.dues.queries.letter_recipients_and_staleness import (
     load_reminders_stamp,
 )
 from secretariat.features.dues.queries.other_debts import load_other_debts
+from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows import CampaignRow, DueRow, Payer
 from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rules import DuesOrigin, DuesStatus
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
+from secretariat.features.dues.rules.reminder_schedule import SEASON_TOPIC
 from secretariat.features.dues.text.letter_template_types import (
     CERTIFICATE,
     DUES_CALL,
@@ -56,6 +62,7 @@ from secretariat.features.dues.text.letter_template_types import (
     HEADCOUNT_REQUEST,
     PAYMENT_REMINDER,
     RECEIPT,
+    RENEWAL,
 )
 from secretariat.features.finance.models import (
     Payment,
@@ -75,13 +82,15 @@ from secretariat.features.mail.rows import Addressee, MessageRow, build_addresse
 from secretariat.features.mail.rules import UNDELIVERED_STATES
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, build_previous_documents_enclosure
 from secretariat.features.mail.text.template_engine import TemplateType
+from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
+from secretariat.features.members.queries.dues_options import load_activity_names
 
 
 class DuesLettersService(LetterServiceBase):
     """Load the data and recipients of each kind of dues letter, with the reasons for exclusions."""
 
-    def prepare_calls(self, year: int) -> DuesCallLetters:
-        """Prepare the letters calling a year's dues, with unpaid dues of earlier years.
+    def prepare_calls(self, year: int, party_ids: Collection[int] = ()) -> DuesCallLetters:
+        """Prepare the letters calling a year's dues, by default to all, with unpaid dues of earlier years.
 
         Fails if that year has no campaign.
         """
@@ -94,6 +103,8 @@ class DuesLettersService(LetterServiceBase):
                     raise NotFoundError(N_("Nobody owes dues for {year}."), year=label)
                 raise NotFoundError(N_("The {year} dues have not been requested yet. Request them first."), year=label)
             called = {due.party_id: due for due in queries.load_year_dues(session, year, on) if not due.is_cancelled}
+            if party_ids:
+                called = {id_: due for id_, due in called.items() if not set(due.party_ids).isdisjoint(party_ids)}
             earlier = [
                 due for due in queries.load_unpaid_dues(session, on) if due.year < year and due.party_id in called
             ]
@@ -124,6 +135,49 @@ class DuesLettersService(LetterServiceBase):
                 debtors={debtor.reader.party_id: debtor for debtor in recipients},
                 addressees=_build_debtor_addressees(session, recipients, get_exclusion),
                 year=year,
+                enrollees=load_enrollees_by_due(session, on, Due.campaign_id == campaign.id),
+                activity_names=load_activity_names(session),
+            )
+
+    def newcomers_to_call(self) -> tuple[DueRow, ...]:
+        """Load the unpaid dues of those who were enrolled after their year's calls left, and have had none."""
+        with self._store.read() as unit:
+            return load_newcomers_to_call(unit.session, self._today(unit))
+
+    def prepare_renewals(self, year: int, party_ids: Collection[int] = ()) -> RenewalLetters:
+        """Prepare one letter per due that renewing for a season would create, by default for all who are to renew.
+
+        Those who would have nothing to pay, or had the letter recently, are excluded.
+        """
+        with self._store.read() as unit:
+            session = unit.session
+            on = self._today(unit)
+            terms = load_season_terms(session, on, year)
+            renewals = {due.party_id: due for due in load_renewals(session, terms, party_ids or None).values()}
+            readers = load_addressees(session, on, DUES_RECIPIENT_ROLES, renewals).values()
+            recent = _load_recent_messages(session, RENEWAL, SEASON_TOPIC, year, on)
+            currency = load_currency(session)
+            advances = load_credits(session)
+            credits = {}
+            addressees = []
+            for reader in sorted(readers, key=lambda reader: (reader.sort_key, reader.party_id)):
+                due = renewals[reader.party_id]
+                credit = sum((part.amount for id_ in due.party_ids for part in advances.get(id_, ())), ZERO)
+                credits[reader.party_id] = credit
+                exclusion = find_already_sent_reason(recent, reader)
+                if credit >= due.owed:
+                    exclusion = (N_("can be enrolled without a payment"), {})
+                addressees.append(build_addressee(reader, format_money(due.owed, currency), exclusion))
+            return RenewalLetters(
+                **self._load_letter_fields(unit, RENEWAL, readers, with_bank=True),
+                title=_("Renewal letter for {year}", year=terms.label),
+                about_table=SEASON_TOPIC,
+                about_id=year,
+                detail_title=_("Amount"),
+                addressees=tuple(addressees),
+                renewals=renewals,
+                credits=credits,
+                activity_names=load_activity_names(session),
             )
 
     def prepare_headcount_requests(self) -> HeadcountRequestLetters:
@@ -139,9 +193,7 @@ class DuesLettersService(LetterServiceBase):
             )
             unanswered_ids = {row.due_id for row in rows if row.outcome is HeadcountOutcome.SILENT}
             recipients = load_debtors(session, on, (due for due in dues if due.id in unanswered_ids))
-            previous = load_previous_messages(session, HEADCOUNT_REQUEST.name, Campaign.__tablename__, campaign.id, on)
-            cutoff = on - load_reminder_schedule(session).every
-            recent = {key: row for key, row in previous.items() if (row.sent_on or on) > cutoff}
+            recent = _load_recent_messages(session, HEADCOUNT_REQUEST, Campaign.__tablename__, campaign.id, on)
             return HeadcountRequestLetters(
                 **self._load_letter_fields(
                     unit, HEADCOUNT_REQUEST, [debtor.reader for debtor in recipients], attach_letter=False
@@ -298,6 +350,8 @@ class DuesLettersService(LetterServiceBase):
                     for payer in recipients
                 ),
                 year=year,
+                enrollees=load_enrollees_by_due(unit.session, self._today(unit), Due.campaign_id == campaign_id),
+                activity_names=load_activity_names(unit.session),
             )
 
     def _load_overdue_fields(self, unit: ReadUnit, kind: TemplateType, party_ids: Collection[int]) -> dict[str, Any]:
@@ -351,6 +405,15 @@ def _format_unsent_calls_warning(session: Session, late: Iterable[DueRow]) -> st
     return warning if session.scalar(mailings) is None else ""
 
 
+def _load_recent_messages(
+    session: Session, kind: TemplateType, about_table: str, about_id: int, on: date
+) -> dict[int | str, MessageRow]:
+    """Load by recipient the letters of a kind that are waiting, or are too recent to be sent again."""
+    previous = load_previous_messages(session, kind.name, about_table, about_id, on)
+    cutoff = on - load_reminder_schedule(session).every
+    return {key: row for key, row in previous.items() if (row.sent_on or on) > cutoff}
+
+
 def _load_latest_campaign(session: Session) -> CampaignRow:
     if not (campaigns := queries.load_campaign_rows(session)):
         raise NotFoundError(N_("No dues requested yet"))
@@ -394,7 +457,7 @@ def _find_call_exclusion(debtor: Debtor, previous: MessageRow | None, due: DueRo
         if previous.sent_on is None:
             return N_("a dues request is waiting to be sent"), {}
         return N_("dues request sent on {date}"), {"date": format_date(previous.sent_on)}
-    if due.standing is DuesStatus.LATE and not due.is_automatic:
+    if due.standing is DuesStatus.LATE and not (due.is_automatic or due.awaits_call):
         return N_("late since {date}: send a reminder instead"), {"date": format_date(due.due_on)}
     return None
 

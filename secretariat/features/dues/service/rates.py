@@ -9,7 +9,7 @@ from datetime import date
 from sqlalchemy import func, select
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.money import check_amount
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit
@@ -17,8 +17,14 @@ from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.commands import INVALID_PERCENT_MESSAGE, StartSeason
-from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
-from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates, load_season
+from secretariat.features.dues.models import Campaign, Enrolment, Scale, ScaleLine, ScaleReduction
+from secretariat.features.dues.queries.rates import (
+    find_open_next_season,
+    find_year_scale,
+    load_period,
+    load_rates,
+    load_season,
+)
 from secretariat.features.dues.queries.season_list import load_season_list, load_season_totals
 from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
 from secretariat.features.dues.rows import SeasonDraft
@@ -87,6 +93,13 @@ class RateActions(BaseService):
         with self._store.read() as unit:
             return load_season_list(unit.session, year, self._today(unit))
 
+    def open_seasons(self) -> tuple[SeasonDraft, ...]:
+        """Load the prices of the running season, then those of the next one if it is open."""
+        with self._store.read() as unit:
+            today = self._today(unit)
+            periods = (load_period(unit.session, today), find_open_next_season(unit.session, today))
+            return tuple(load_season_draft(unit.session, today, period.year) for period in periods if period)
+
     def season_draft(self, year: int | None = None) -> SeasonDraft:
         """Load the season to prepare: the next one, or the one that began recently with the former rates."""
         with self._store.read() as unit:
@@ -137,7 +150,7 @@ def write_rates(unit: WriteUnit, rates: Sequence[Rate], period: MembershipPeriod
     """Make ``rates`` the whole list of a year's rates; earlier years keep their amounts.
 
     A rate without ``category_id`` takes the category of its name, or a new one. Raises ``ValidationError`` with keys
-    such as ``rates.2`` (third rate), or ``UserError`` if members have a rate that is left out.
+    such as ``rates.2`` (third rate), or ``UserError`` if a rate that is left out is in use that year.
     """
     session = unit.session
     categories = {category.id: category for category in session.scalars(select(Category))}
@@ -149,12 +162,9 @@ def write_rates(unit: WriteUnit, rates: Sequence[Rate], period: MembershipPeriod
     used_ids = set(session.scalars(members.distinct()))
     removed_ids = {rate.category_id for rate in load_rates(session, period.starts_on) if rate.category_id}
     removed_ids -= {rate.category_id for rate in rates}
-    if still_used := removed_ids & used_ids:
-        raise UserError(
-            N_("Some members have the rate “{name}”. Give them another rate before removing it."),
-            name=categories[min(still_used)].name,
-        )
     is_future = period.starts_on > load_today(unit)
+    for category_id in sorted(removed_ids):
+        _check_removal(unit, categories[category_id], period, is_future=is_future)
     _check_rates(unit, rates, categories, used_ids if is_future else set())
     scale = _open_year_scale(unit, period)
     later_ids = session.scalars(select(Scale.id).where(Scale.effective_on > period.ends_on)).all()
@@ -186,6 +196,28 @@ def write_rates(unit: WriteUnit, rates: Sequence[Rate], period: MembershipPeriod
         for scale_id in (id_ for id_ in (scale.id, *later_ids) if (id_, category.id) not in lines):
             unit.add(ScaleLine(scale_id=scale_id, category_id=category.id, amount=rate.amount))
     session.flush()
+
+
+def _check_removal(unit: WriteUnit, rate: Category, period: MembershipPeriod, *, is_future: bool) -> None:
+    """Refuse to drop a rate that members have in a season, and say how many will need another one to renew."""
+    members = select_current_memberships(Membership.party_id).where(Membership.state.not_in(ENDED))
+    holder_count = len(unit.session.scalars(members.where(Membership.category_id == rate.id)).all())
+    enrolled = select(Enrolment.id).where(
+        Enrolment.category_id == rate.id, Enrolment.year >= period.year, Enrolment.party_id.in_(members)
+    )
+    # Records may keep a rate that ends with this season: giving them another now would change this season's dues.
+    if (holder_count and not is_future) or unit.session.scalar(enrolled.limit(1)):
+        raise UserError(
+            N_("Some members have the rate “{name}”. Give them another rate before removing it."), name=rate.name
+        )
+    if holder_count:
+        notice = ngettext(
+            "{count} member has the rate “{name}” and will need another one to renew.",
+            "{count} members have the rate “{name}” and will need another one to renew.",
+            holder_count,
+            name=rate.name,
+        )
+        unit.notices.append(notice)
 
 
 def _check_rates(

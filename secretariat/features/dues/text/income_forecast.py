@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from secretariat.core.i18n import N_, ngettext
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_money, format_short_day_month
+from secretariat.features.dues.rows import ScaleRow
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.income_forecast import Forecast
 from secretariat.features.dues.rules.scale_brackets import format_bracket
@@ -16,6 +17,15 @@ PRORATA_LABELS: Mapping[Prorata, str] = {
     Prorata.QUARTER: N_("Prorated by quarter (joining quarter included)"),
     Prorata.DAY: N_("Prorated by day"),
 }
+
+
+def list_prorata_options(scale: ScaleRow | None) -> list[tuple[Prorata, str]]:
+    """List the rules for late joiners with their labels; a discount from a date only if the scale defines one."""
+    options = [(method, _(text)) for method, text in PRORATA_LABELS.items()]
+    if scale is not None and scale.late_from is not None:
+        day = format_short_day_month(scale.late_from)
+        options.append((Prorata.FROM_DATE, _("−{percent}% from {day}", percent=scale.late_percent, day=day)))
+    return options
 
 
 def format_members_count(count: int) -> str:

@@ -24,6 +24,20 @@ _CREDIT = MergeField(
     if_so=N_("a part was paid in advance"),
     if_not=N_("nothing was paid in advance"),
 )
+_OPTION_FIELDS = {
+    "activities": MergeField(
+        label=N_("Activities"),
+        is_personal=True,
+        if_so=N_("the dues include activities"),
+        if_not=N_("the dues include no activity"),
+    ),
+    "discount": MergeField(
+        label=N_("Member’s discount"),
+        is_personal=True,
+        if_so=N_("the member has a discount"),
+        if_not=N_("the member has no discount"),
+    ),
+}
 _DUES_FIELDS = {
     "dues": MergeField(
         label=N_("Dues concerned"),
@@ -80,6 +94,7 @@ DUES_CALL = TemplateType(
     label=N_("Dues request"),
     fields=add_common_fields(
         OWED_FIELDS
+        | _OPTION_FIELDS
         | {
             "year": _YEAR,
             "called": _CALLED,
@@ -102,6 +117,22 @@ DUES_CALL = TemplateType(
     ),
     placeholders=(DUES_TABLE, PAYMENT_INSTRUCTIONS, COUPON),
     required_fields=(("due_on",),),
+)
+RENEWAL = TemplateType(
+    name="renewal",
+    label=N_("Renewal letter"),
+    fields=add_common_fields(
+        _OPTION_FIELDS
+        | {
+            "year": _YEAR,
+            "period": _PERIOD,
+            "membership": MergeField(label=N_("Membership to renew"), is_personal=True),
+            "expected": MergeField(label=N_("Amount expected"), is_personal=True),
+            "credit": _CREDIT,
+        },
+        MergeFieldOrigin.DUES,
+    ),
+    placeholders=(PAYMENT_INSTRUCTIONS,),
 )
 HEADCOUNT_REQUEST = TemplateType(
     name=REQUEST,
@@ -208,6 +239,7 @@ CERTIFICATE = TemplateType(
             "year": _YEAR,
             "period": _PERIOD,
             "called": _CALLED,
+            "activities": _OPTION_FIELDS["activities"],
             "paid": MergeField(label=N_("Payment date and method"), is_personal=True),
         },
         MergeFieldOrigin.DUES,

@@ -20,7 +20,7 @@ from secretariat.core.routes import MemberRoute
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
 from secretariat.features.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
 from secretariat.features.dues.rules import MIN_PAYMENT_TERM
-from secretariat.features.dues.text.income_forecast import PRORATA_LABELS
+from secretariat.features.dues.text.income_forecast import list_prorata_options
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -276,11 +276,10 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
         form.changed.connect(lambda _key: self._update_early_call_note())
         scales = ComboField([(scale.id, scale.name) for scale in draft.scales])
         form.add("scale_id", _("Scale"), scales)
-        form.add(
-            "prorata",
-            _("Rate for those who join during the year"),
-            ComboField([(method, _(text)) for method, text in PRORATA_LABELS.items()]),
-        )
+        self._prorata = ComboField()
+        form.add("prorata", _("Rate for those who join during the year"), self._prorata)
+        self._offer_prorata(0)
+        scales.currentIndexChanged.connect(self._offer_prorata)
         form.set_values({"scale_id": draft.scale_id, "prorata": draft.prorata})
         dues = context.opened.dues
         self.build(
@@ -288,6 +287,12 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
             f"call:{draft.year}",
         )
         self._update_early_call_note()
+
+    def _offer_prorata(self, scale_index: int) -> None:
+        scales = self._draft.scales
+        self._prorata.set_options(list_prorata_options(scales[scale_index] if scales else None))
+        if self._prorata.value() is None:
+            self._prorata.setCurrentIndex(0)
 
     def _update_early_call_note(self) -> None:
         draft, day = self._draft, self.form.values()["called_on"]

@@ -1,32 +1,40 @@
-"""Edit plain rates: those of the current season, those of the next one, or one more in a scale."""
+"""Edit the prices of the running season or of the next one, or add a rate or activities beside a scale."""
 
 from __future__ import annotations
+
+from itertools import pairwise
 
 from PySide6.QtCore import QSize, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
-from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.rows import SeasonDraft
-from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.features.dues.text.income_forecast import PRORATA_LABELS
-from secretariat.features.dues.ui.shared.rates_editor import RatesEditor
+from secretariat.features.dues.ui.season_prices_form import SeasonPricesForm, show_price_error
+from secretariat.features.dues.ui.shared.rates_editor import ActivitiesEditor
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
-from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, set_shown
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    fill_layout,
+    label,
+    row,
+    set_shown,
+    with_accessible_name,
+)
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.form_to_command import build_command_from_form, is_submit_key, show_field_errors
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -34,103 +42,96 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 _CARD_WIDTH = 720
 
 
-def _show_rates_error(editor: RatesEditor, strip: ResultStrip, error: UserError) -> None:
-    """Show a refusal under the rates that it concerns, or else in the strip."""
-    if not isinstance(error, ValidationError):
-        strip.set_result("bad", str(error))
-        return
-    lines = [line for line in editor.lines if not line.is_blank]
-    for key, rate_error in error.errors.items():
-        for line in lines[int(key.removeprefix("rates.")) :][:1]:
-            line.show_error(str(rate_error))
+def _confirm_discard(parent: QWidget, context: UiContext) -> bool:
+    return context.ask(parent, _("Discard the changes?"), verb=_("Do not save"), safe=_("Keep editing"))
 
 
 class RatesView(QWidget):
-    """Edit the current season's rates. Unsaved input is kept when the rates are reloaded."""
+    """Edit the prices of the running season, or of the next one once it is open. Reloading keeps unsaved input."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self._context, self._is_dirty = context, False
-        self._season: SeasonDraft | None = None
-        self.title, self.editor, self.strip = label("", "title"), RatesEditor(), ResultStrip("bad")
-        self.strip.set_result("bad", "")
-        self.prorata = ComboField([(method, _(text)) for method, text in PRORATA_LABELS.items()])
-        self._prorata_field = FieldRow(_("Rate for those who join during the year"), self.prorata)
-        self._prorata_link = button(
-            _("Rate for those who join during the year") + "…", "link", on=self._reveal_prorata, compact=True
-        )
-        self._prorata_field.hide()
-        self.save_button = button(_("Save"), "primary", icon="check", on=self.save)
-        self.revert = button(_("Cancel"), on=self._revert)
-        self.unsaved = label(_("Not saved"), "small", tone="warn")
-        card = CardPanel(margins=(20, 16, 20, 16), spacing=12)
-        card.setMaximumWidth(_CARD_WIDTH)
-        restrict(Permission.MONEY, card)
-        hint = label(_("A new amount applies to the whole season, also for those who have paid."), "small", wrap=True)
+        self._context = context
+        self._seasons: dict[int, SeasonDraft] = {}
+        self._year = 0
+        self._is_just_saved = False
+        self.title = label("", "title")
+        self.season_choice = with_accessible_name(ComboField(), _("Season"), min_width=250)
+        self.season_choice.hide()
         self.new_season = button(
             _("New season…"), icon="plus", on=lambda: open_new_season_dialog(self, context), needs=Permission.MONEY
         )
-        card.add(
-            column(row(self.title, None, self.new_season), hint, spacing=2),
-            self.editor,
-            self._prorata_field,
-            self.strip,
-        )
-        card.add(row(self._prorata_link, None, self.unsaved, self.revert, self.save_button))
+        self.prices = SeasonPricesForm(context)
+        self.editor = self.prices.rates
+        self.save_button = button(_("Save"), "primary", icon="check", on=self.save, needs=Permission.MONEY)
+        self.revert = button(_("Cancel"), on=self._show_saved_prices)
+        self.unsaved = label(_("Not saved"), "small", tone="warn")
+        restrict(Permission.MONEY, self.prices)
+        card = CardPanel(margins=(20, 16, 20, 16), spacing=12)
+        card.setMaximumWidth(_CARD_WIDTH)
+        card.add(row(self.title, None, self.season_choice, self.new_season), self.prices, self.prices.strip)
+        card.add(row(None, self.unsaved, self.revert, self.save_button))
         body = Panel("window", margins=(16, 12, 16, 12))
         body.add(row((card, 100), None), None)
         self.setLayout(column(ScrollColumn(body)))
-        self.setFocusProxy(self.editor)
-        self._set_dirty(False)
-        self.editor.changed.connect(lambda: self._set_dirty(True))
-        self.editor.finished.connect(self.save)
-        self.prorata.activated.connect(lambda _index: self._set_dirty(True))
-        self.live = LiveQuery(self, context, lambda app: app.dues.current_season(), self._show_season)
+        self.setFocusProxy(self.prices)
+        self._show_unsaved()
+        self.prices.changed.connect(self._show_unsaved)
+        self.prices.finished.connect(self.save)
+        self.season_choice.activated.connect(self._on_season_chosen)
+        self.live = LiveQuery(self, context, lambda app: app.dues.open_seasons(), self._show_seasons)
 
-    def _show_season(self, season: SeasonDraft) -> None:
-        self._season = season
+    def _show_seasons(self, seasons: tuple[SeasonDraft, ...]) -> None:
+        keeps_input = self.prices.is_dirty and not self._is_just_saved
+        is_just_opened = len(seasons) > len(self._seasons) > 0
+        self._is_just_saved = False
+        self._seasons = {season.period.year: season for season in seasons}
+        self.season_choice.set_options([(year, _name_season(season)) for year, season in self._seasons.items()])
+        set_shown(self.season_choice, len(seasons) > 1)
+        set_shown(self.new_season, len(seasons) == 1)
+        if not keeps_input:
+            if is_just_opened:
+                self._year = max(self._seasons)
+            self._show_saved_prices()
+
+    def _show_saved_prices(self) -> None:
+        if self._year not in self._seasons:
+            self._year = min(self._seasons)
+        season = self._seasons[self._year]
         self.title.setText(_("Rates {year}", year=season.period.label))
-        if not self._is_dirty:
-            self.editor.set_currency(get_currency(season.currency))
-            if self.editor.rates() != season.rates:
-                self.editor.set_rates(season.rates)
-            self.prorata.set_value(season.late_joining.prorata)
-            if season.late_joining.prorata is not Prorata.NONE:
-                self._reveal_prorata()
+        self.season_choice.set_value(self._year)
+        self.prices.set_season(season)
+        stops = (self.season_choice, self.new_season, *self.prices.list_tab_stops(), self.revert, self.save_button)
+        for before, after in pairwise(stops):
+            QWidget.setTabOrder(before, after)
 
-    def _set_dirty(self, is_dirty: bool) -> None:
-        self._is_dirty = is_dirty
-        self.strip.set_result("bad", "")
+    def _on_season_chosen(self) -> None:
+        year = self.season_choice.value()
+        if year != self._year and (not self.prices.is_dirty or _confirm_discard(self, self._context)):
+            self._year = year
+            self._show_saved_prices()
+        self.season_choice.set_value(self._year)
+
+    def _show_unsaved(self) -> None:
         for widget in (self.unsaved, self.revert):
-            set_shown(widget, is_dirty)
-
-    def _reveal_prorata(self) -> None:
-        self._prorata_field.show()
-        if self._prorata_link.hasFocus():
-            self.prorata.setFocus()
-        self._prorata_link.hide()
-
-    def _revert(self) -> None:
-        self._set_dirty(False)
-        if self._season is not None:
-            self.editor.set_rates(self._season.rates)
-            self._show_season(self._season)
+            set_shown(widget, self.prices.is_dirty)
 
     @needs(Permission.MONEY)
     def save(self) -> None:
-        """Save the rates, or go to the first one to correct."""
-        if self._season is None or not self.save_button.isEnabled() or not self.editor.validate():
+        """Save the prices, or go to the first one to correct."""
+        if not self._seasons or not self.save_button.isEnabled() or not self.prices.validate():
             return
-        dues, rates, prorata = self._context.opened.dues, self.editor.rates(), self.prorata.value()
+        dues = self._context.opened.dues
+        command = self.prices.build_command()
         act(
             self._context,
-            lambda _progress: dues.save_rates(rates, Prorata(prorata)),
+            lambda _progress: dues.start_season(command),
             on_done=self._on_saved,
-            on_refused=lambda error: _show_rates_error(self.editor, self.strip, error),
+            on_refused=self.prices.show_error,
         )
 
     def _on_saved(self, _result: object) -> None:
-        self._set_dirty(False)
+        self._is_just_saved = True
         self.live.reload()
 
     @needs(Permission.MONEY)
@@ -153,6 +154,12 @@ class RatesView(QWidget):
             super().keyPressEvent(event)
 
 
+def _name_season(season: SeasonDraft) -> str:
+    if season.has_begun:
+        return _("This season ({season})", season=season.period.label)
+    return _("Next season ({season})", season=season.period.label)
+
+
 @needs(Permission.MONEY)
 def open_new_season_dialog(parent: QWidget, context: UiContext) -> None:
     """Load the season to prepare, then open its dialog."""
@@ -166,7 +173,7 @@ def open_new_season_dialog(parent: QWidget, context: UiContext) -> None:
 
 
 class NewSeasonDialog(ModalDialog):
-    """Keep or change the rates for a new season."""
+    """Keep or change the prices for a new season."""
 
     help_page = "nouvelle-saison"
 
@@ -177,42 +184,108 @@ class NewSeasonDialog(ModalDialog):
             starts_on=format_date(period.starts_on),
             ends_on=format_date(period.ends_on),
         )
-        super().__init__(parent, _("New season {year}", year=period.label), dates, size=QSize(680, 540))
-        self._context, self._season = context, season
-        self.editor, self.strip = RatesEditor(get_currency(season.currency)), ResultStrip("bad")
-        self.editor.set_rates(season.rates)
-        self.strip.set_result("bad", "")
-        self.editor.changed.connect(lambda: self.strip.set_result("bad", ""))
-        self.editor.finished.connect(self.submit)
+        super().__init__(parent, _("New season {year}", year=period.label), dates, size=QSize(680, 620))
+        self._context = context
+        self.prices = SeasonPricesForm(context)
+        self.editor = self.prices.rates
+        self.prices.set_season(season)
+        self.prices.finished.connect(self.submit)
         staying = ngettext(
             "Your {count} member stays on the list.", "Your {count} members stay on the list.", season.member_count
         )
-        later = _("Once the season has begun, the filter “Have not renewed” lets you record who has left.")
         rates = Panel("surface", margins=(0, 0, 8, 0))
-        rates.add(label(_("Keep or change the rates"), "strong"), self.editor, None)
-        note = ResultStrip("info", staying, later)
-        fill_layout(self.body, (ScrollColumn(rates), 1), self.strip, note)
+        rates.add(label(_("Keep or change the rates"), "strong"), self.prices, None)
+        note = ResultStrip("info", staying, _describe_renewal(season))
+        fill_layout(self.body, (ScrollColumn(rates), 1), self.prices.strip, note)
         self.add_button(_("Cancel"), on=self.reject)
         self.save_button = self.add_button(_("Save"), "primary", icon="check", on=self.submit, is_default=True)
 
     def submit(self) -> None:
-        """Save the season's rates and close, or show why they were refused."""
-        if self.editor.validate():
+        """Save the season's prices and close, or show why they were refused."""
+        if self.prices.validate():
             dues = self._context.opened.dues
-            command = StartSeason(year=self._season.period.year, rates=self.editor.rates())
+            command = self.prices.build_command()
             act(
                 self._context,
                 lambda _progress: dues.start_season(command),
                 on_done=lambda _result: self.accept(),
-                on_refused=lambda error: _show_rates_error(self.editor, self.strip, error),
+                on_refused=self.prices.show_error,
                 owner=self,
             )
 
     def reject(self) -> None:
-        """Close the dialog, after a confirmation if the rates were changed."""
-        if self.editor.rates() == self._season.rates or self._context.ask(
-            self, _("Discard the changes?"), verb=_("Do not save"), safe=_("Keep editing")
-        ):
+        """Close the dialog, after a confirmation if the prices were changed."""
+        if not self.prices.is_dirty or _confirm_discard(self, self._context):
+            super().reject()
+
+
+def _describe_renewal(season: SeasonDraft) -> str:
+    sentences = [_("A member owes nothing for {year} until she is enrolled again.", year=season.period.label)]
+    if count := season.lasting_discount_count:
+        sentences.append(ngettext("{count} lasting discount continues.", "{count} lasting discounts continue.", count))
+    if count := season.ending_discount_count:
+        ending = ngettext(
+            "{count} discount for {year} only ends.",
+            "{count} discounts for {year} only end.",
+            count,
+            year=season.previous.label,
+        )
+        sentences.append(ending)
+    return " ".join(sentences)
+
+
+@needs(Permission.MONEY)
+def open_activities_dialog(parent: QWidget, context: UiContext, year: int) -> None:
+    """Load the season that starts in ``year``, then open the dialog of its activities."""
+    dues = context.opened.dues
+    act(
+        context,
+        lambda _progress: dues.season_draft(year),
+        on_done=lambda season: ActivityPricesDialog(parent, context, season).open(),
+        owner=parent,
+    )
+
+
+class ActivityPricesDialog(ModalDialog):
+    """Edit a year's activities, for an association whose rates are in a scale."""
+
+    help_page = "activites"
+
+    def __init__(self, parent: QWidget, context: UiContext, season: SeasonDraft) -> None:
+        hint = _("The price of an activity is added to the member’s rate.")
+        super().__init__(parent, _("Activities {year}", year=season.period.label), hint, size=QSize(560, 420))
+        self._context = context
+        self._season = season
+        self.editor = ActivitiesEditor(get_currency(season.currency))
+        self.editor.set_activities(season.activities)
+        self.editor.finished.connect(self.submit)
+        self.strip = ResultStrip("bad")
+        self.strip.set_result("bad", "")
+        rows = Panel("surface", margins=(0, 0, 8, 0))
+        rows.add(self.editor, None)
+        fill_layout(self.body, (ScrollColumn(rows), 1), self.strip)
+        self.add_button(_("Cancel"), on=self.reject)
+        self.add_button(_("Save"), "primary", icon="check", on=self.submit, is_default=True)
+        self.editor.setFocus()
+
+    def submit(self) -> None:
+        """Save the activities and close, or show why they were refused."""
+        self.strip.set_result("bad", "")
+        if self.editor.validate():
+            dues = self._context.opened.dues
+            activities = self.editor.activities()
+            year = self._season.period.year
+            act(
+                self._context,
+                lambda _progress: dues.save_activities(activities, year),
+                on_done=lambda _result: self.accept(),
+                on_refused=lambda error: show_price_error(error, self.strip, activities=self.editor),
+                owner=self,
+            )
+
+    def reject(self) -> None:
+        """Close the dialog, after a confirmation if the activities were changed."""
+        if self.editor.activities() == self._season.activities or _confirm_discard(self, self._context):
             super().reject()
 
 

@@ -431,7 +431,10 @@ class ScaleAmountsEditor(QWidget):
         super().__init__()
         self._after, self._box, self._reductions_box = after, column(spacing=10), column()
         self.add_rate = button(_("Add a rate"), "link", icon="plus", compact=True)
-        self.setLayout(column(self._box, row(self.add_rate, None), self._reductions_box, spacing=6))
+        self.activities_link = button(_("Activities charged on top of the rate…"), "link", compact=True)
+        self.setLayout(
+            column(self._box, row(self.add_rate, None, self.activities_link), self._reductions_box, spacing=6)
+        )
         self.cards: list[ScaleCategoryCard] = []
         self.reductions: ReductionsCard | None = None
         self._tab_order: list[QWidget] = []
@@ -521,7 +524,7 @@ class ScaleAmountsEditor(QWidget):
             for bracket in card.rows:
                 controls += [bracket.from_edit, bracket.to_edit, bracket.amount, bracket.remove, bracket.split]
                 bracket.amount.installEventFilter(self)
-        controls.append(self.add_rate)
+        controls += [self.add_rate, self.activities_link]
         if self.reductions is not None:
             controls.append(self.reductions.add_rule)
             for rule in self.reductions.rows:

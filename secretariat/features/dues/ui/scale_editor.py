@@ -24,12 +24,12 @@ from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.income_forecast import Forecast
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
 from secretariat.features.dues.text.income_forecast import (
-    PRORATA_LABELS,
     format_forecast_exclusions,
     format_forecast_total,
     format_members_count,
+    list_prorata_options,
 )
-from secretariat.features.dues.ui.rates_view import NewRateDialog
+from secretariat.features.dues.ui.rates_view import NewRateDialog, open_activities_dialog
 from secretariat.features.dues.ui.scale_amounts_editor import Amounts, ScaleAmountsEditor, ScaleCategoryCard
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
@@ -232,7 +232,7 @@ class ScaleView(QWidget):
             "effective_on", _("In force from"), self.effective_on, 3, missing=_("Enter the date from which it applies.")
         )
         self.form.add("prorata", _("Rate for those who join during the year"), self.prorata, 6)
-        self.prorata.set_options([(method, _(text)) for method, text in PRORATA_LABELS.items()])
+        self._set_source(None)
         head = CardPanel(margins=(16, 10, 16, 12))
         head.add(self.form)
         body = Panel("window", margins=(16, 12, 16, 12), spacing=10)
@@ -249,6 +249,7 @@ class ScaleView(QWidget):
         self.amounts.changed.connect(self._on_edited)
         self.amounts.complete_requested.connect(lambda: go(UndatedMembersRoute()))
         self.amounts.add_rate.clicked.connect(self.open_new_rate_dialog)
+        self.amounts.activities_link.clicked.connect(self._edit_activities)
         frame.chosen.connect(self._choose)
         frame.new_requested.connect(self.new_record)
         frame.save_requested.connect(self.save)
@@ -338,6 +339,17 @@ class ScaleView(QWidget):
             dialog.added.connect(self._show_added_rate)
             dialog.open()
 
+    def _edit_activities(self) -> None:
+        if self._detail is not None:
+            day = max(self.effective_on.value() or date.min, self._context.today())
+            open_activities_dialog(self, self._context, self._detail.get_membership_year(day).year)
+
+    def _set_source(self, scale: ScaleRow | None) -> None:
+        """Keep the discount from a date of the scale shown or copied: it can be chosen here, but not edited."""
+        self._late_percent = scale.late_percent if scale else None
+        self._late_from = scale.late_from if scale else None
+        self.prorata.set_options(list_prorata_options(scale))
+
     def _show_added_rate(self, line: ScaleLineRow) -> None:
         def append_line() -> None:
             assert self._detail is not None
@@ -361,6 +373,7 @@ class ScaleView(QWidget):
         assert detail is not None
         called = (date(year, 12, 31) for other in detail.scales for year in other.years)
         last = detail.get_membership_year(max((detail.scales[0].effective_on, *called)))
+        self._set_source(scale)
         self._begin_new_scale(last.ends_on + timedelta(days=1), scale.prorata, (scale.lines, scale.reductions))
 
     def _begin_new_scale(self, day: date, prorata: Prorata, amounts: Amounts) -> None:
@@ -373,6 +386,7 @@ class ScaleView(QWidget):
         next((bracket.amount for bracket in self.amounts.rows()), self.name).setFocus()
 
     def _open_scale(self, scale: ScaleRow) -> None:
+        self._set_source(scale)
         self._current_scale = scale
         self._is_dirty = False
         amounts = (scale.lines, scale.reductions)
@@ -450,6 +464,8 @@ class ScaleView(QWidget):
                 version=current.version if current is not None else None,
                 lines=lines,
                 reductions=rules,
+                late_percent=self._late_percent,
+                late_from=self._late_from,
                 **self.form.values(),
             )
         except UserError as error:

@@ -72,9 +72,7 @@ def load_price_categories(
 
             statuses = load_dues_statuses(session, on, members)
             categories |= {
-                id_: ParticipantPriceCategory.LATE
-                for id_, result in statuses.items()
-                if not result.standing.is_up_to_date
+                id_: ParticipantPriceCategory.LATE for id_, result in statuses.items() if not result.is_up_to_date
             }
     return categories
 

@@ -55,6 +55,7 @@ REMINDER_MAILING_KINDS = ("reminder", "formal_notice")
 BILLING_MAILING_KINDS = frozenset(
     {
         "dues_call",
+        "renewal",
         *REMINDER_MAILING_KINDS,
         "payment_reminder",
         "receipt",
@@ -80,6 +81,8 @@ class StaleReason(TextChoices):
     PROJECT = "project", N_("Not sent: the project was ended, or its label withdrawn")
     PLACE = "place", N_("Not sent: the registration was cancelled since")
     ANSWERED = "answered", N_("Not sent: the answer has been received")
+    RENEWED = "renewed", N_("Not sent: the membership was renewed since")
+    PRICE = "price", N_("Not sent: the price has changed since")
     LEFT = "left", N_("Not sent: the membership has ended since")
     DECEASED = "deceased", N_("Not sent: the recipient has died")
     FAMILY = "family", N_("Not sent: the household or the legal guardian has changed since")

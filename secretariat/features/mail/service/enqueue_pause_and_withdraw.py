@@ -182,8 +182,9 @@ def _withdraw_superseded(unit: WriteUnit, mailing: Mailing) -> None:
     is_unsent = Message.state.in_({MessageState.WAITING, *MANUAL_SEND_STATES}) & (Message.attempts == 0)
     withdrawn = {"state": MessageState.WITHDRAWN, "state_at": mailing.created_at, "version": Message.version + 1}
     unit.session.execute(update(Message).where(_in_earlier_mailings(mailing), is_unsent, is_reader).values(withdrawn))
-    # Journal an empty change, so that the record cannot be undone once mail refers to it.
-    unit.row_changes.append(RowChange(mailing.about_table, mailing.about_id, mailing.about_id, "update", {}, {}))
+    # Journal an empty change, so that the record cannot be undone once mail refers to it. A season is no record.
+    if mailing.about_table in Mailing.metadata.tables:
+        unit.row_changes.append(RowChange(mailing.about_table, mailing.about_id, mailing.about_id, "update", {}, {}))
 
 
 def _restore_superseded(unit: WriteUnit, mailing: Mailing) -> None:

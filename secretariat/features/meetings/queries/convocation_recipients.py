@@ -25,6 +25,7 @@ from secretariat.features.meetings.queries.members_to_convene import (
     CONVENED_STATES,
     is_member_after,
     load_meeting_mandates,
+    takes_part_on,
 )
 from secretariat.features.meetings.rows import RecipientRow, RollDetail
 from secretariat.features.meetings.rules import Reason, RollEntry
@@ -138,7 +139,7 @@ def _iter_convened_parties(
     on_roll = {entry.party_id for entry in roll.entries}
     # Fetch in chunks: thousands of full records take more memory than the rows built from them.
     result = session.execute(
-        query.where(Membership.state.in_(states), is_member_after(meeting.held_on)),
+        query.where(Membership.state.in_(states), takes_part_on(meeting.held_on)),
         execution_options={"yield_per": 500},
     )
     return (

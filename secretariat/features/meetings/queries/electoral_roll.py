@@ -25,8 +25,8 @@ from secretariat.features.meetings.models import Attendance, Meeting, RollLine
 from secretariat.features.meetings.queries.applicable_statutes import list_vote_statutes
 from secretariat.features.meetings.queries.members_to_convene import (
     CONVENED_STATES,
-    is_member_after,
     load_meeting_mandates,
+    takes_part_on,
 )
 from secretariat.features.meetings.rows import RollDetail
 from secretariat.features.meetings.rules import (
@@ -166,7 +166,7 @@ def load_children(session: Session, age: int, on: date) -> dict[int, ChildMember
             Party.kind == PartyKind.PERSON,
             Party.born_on >= add_months(on, -12 * age),
             Membership.state.in_(CONVENED_STATES),
-            is_member_after(on),
+            takes_part_on(on),
         )
         .order_by(Party.sort_key, Party.id)
     )
@@ -229,7 +229,7 @@ def load_frozen_entries(session: Session, roll_id: int) -> tuple[RollEntry, ...]
 def load_voters(session: Session, on: date, checks_dues: bool, *, held_on: date) -> list[Voter]:
     """Load the active and suspended members on a date, with their unpaid dues if ``checks_dues``.
 
-    Members who have left by ``held_on`` are excluded.
+    Members who have left by ``held_on``, or who joined for a later season, are excluded.
     """
     # Select plain columns for speed: every forecast may read ten thousand members.
     query = (
@@ -253,7 +253,7 @@ def load_voters(session: Session, on: date, checks_dues: bool, *, held_on: date)
         .join(Party, Party.id == Membership.party_id)
         .join(Category, Category.id == Membership.category_id)
         .outerjoin(College, College.id == Membership.college_id)
-        .where(is_member_after(max(on, held_on)))
+        .where(takes_part_on(max(on, held_on)))
     )
     earlier = _load_earlier_states(session, on)
     dues_statuses = load_dues_statuses(session, on) if checks_dues else {}

@@ -12,6 +12,9 @@ from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.queries import load_mandate_rows
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import select_in_office
+from secretariat.features.dues.queries.dues_status import load_dues_statuses
+from secretariat.features.dues.queries.enrolments import joins_later_season
+from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import SENT_STATES
 from secretariat.features.meetings.models import Meeting, Roll, RollLine
@@ -69,6 +72,11 @@ def is_member_after(day: date) -> ColumnElement[bool]:
     return or_(Membership.left_on.is_(None), Membership.left_on > day)
 
 
+def takes_part_on(day: date) -> ColumnElement[bool]:
+    """Build the SQL condition that a member has neither left by a meeting's date nor joined for a later season."""
+    return is_member_after(day) & ~joins_later_season(day)
+
+
 def select_joined_after(day: date) -> Select[int]:
     """Build a query for the ids of the parties who joined after a date.
 
@@ -121,13 +129,23 @@ def load_unconvened_names(session: Session, meeting: Meeting, today: date) -> tu
     )
 
 
+def load_unrenewed_names(session: Session, meeting: Meeting, today: date) -> tuple[str, ...]:
+    """Return the sorted names of the members to convene who have not renewed; none before dues are called."""
+    if meeting.held_on < today or load_season_terms(session, today).last_day_to_pay is None:
+        return ()
+    statuses = load_dues_statuses(session, today)
+    query = select(Party.id, Party.name).join(Membership, Membership.party_id == Party.id).where(_is_convened(meeting))
+    members = session.execute(query.order_by(Party.sort_key, Party.id))
+    return tuple(name for party_id, name in members if statuses[party_id].renewal is not None)
+
+
 def _is_convened(meeting: Meeting) -> ColumnElement[bool]:
     """Build the SQL condition that a membership is convened, limited to the roll once it is frozen."""
     lines = select(RollLine.party_id).join(Roll, Roll.id == RollLine.roll_id).where(Roll.meeting_id == meeting.id)
     is_frozen = select(Roll.id).where(Roll.meeting_id == meeting.id).exists()
     return and_(
         Membership.state.in_(CONVENED_STATES),
-        is_member_after(meeting.held_on),
+        takes_part_on(meeting.held_on),
         or_(~is_frozen, Membership.party_id.in_(lines)),
     )
 

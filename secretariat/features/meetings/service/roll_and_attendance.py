@@ -18,6 +18,7 @@ from secretariat.features.meetings.queries.electoral_roll import (
     load_college_weights,
     serialize_reasons,
 )
+from secretariat.features.meetings.queries.members_to_convene import load_unrenewed_names
 from secretariat.features.meetings.rows import MeetingAttendanceRow, RollDetail
 from secretariat.features.meetings.rules import AttendanceStatus, RollEntry, find_guardian_note
 from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase, check_minutes_not_signed
@@ -43,6 +44,11 @@ class RollActions(MeetingsServiceBase):
         """Return the frozen electoral roll of a meeting, or else its current forecast."""
         with self._store.read() as unit:
             return self._load_roll(unit, unit.get(Meeting, meeting_id))
+
+    def unrenewed_names(self, meeting_id: int) -> tuple[str, ...]:
+        """Load the names of those who would be convened to an assembly although they have not renewed."""
+        with self._store.read() as unit:
+            return load_unrenewed_names(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
 
     def freeze_roll(self, meeting_id: int) -> None:
         """Store the current electoral roll, so that later payments no longer change it (AG-14)."""

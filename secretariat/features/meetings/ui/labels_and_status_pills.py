@@ -171,7 +171,7 @@ def build_voting_right_pill(row: RollEntry | RecipientRow) -> PillSpec:
         return PillSpec(text=format_vote_count(row.votes), tone="ok", sign="done")
     if isinstance(row, RecipientRow) and row.is_candidate:
         return PillSpec(text=_("No vote: candidate"), tone="neutral", sign="none")
-    is_dues = any("dues" in message for message, _values in row.reasons)
+    is_dues = any("dues" in message or "renewed" in message for message, _values in row.reasons)
     text = _("No vote: {reason}", reason=format_reasons(row.reasons[:1]))
     return PillSpec(text=text, tone="bad" if is_dues else "neutral", sign="act" if is_dues else "none")
 

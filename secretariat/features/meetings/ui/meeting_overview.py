@@ -488,7 +488,11 @@ class MeetingView(QFrame):
             button(_("Apply the statutes"), on=self.earlier_statutes_requested.emit, needs=Permission.SECRETARIAT)
         )
         self.show_later_statutes(None)
-        left.add(self.later_statutes, self.statutes_offer, self.guardian_warning)
+        self.renewal_warning = ResultStrip("warn")
+        self.departures_button = button(_("Record departures…"))
+        self.renewal_warning.add_action(self.departures_button)
+        self.show_unrenewed(())
+        left.add(self.later_statutes, self.statutes_offer, self.renewal_warning, self.guardian_warning)
         self.show_advice(False, {})
         left.add(self.agenda, self.documents, self.planning, None)
         self.summary_panel = Panel("window", margins=(0,), spacing=12)
@@ -569,6 +573,20 @@ class MeetingView(QFrame):
         )
         self.guardian_warning.set_result("warn", title if names else "", advice)
         self.guardian_warning.setVisible(bool(names))
+
+    def show_unrenewed(self, names: Sequence[str]) -> None:
+        """Name the members who have not renewed, so that those who have left are not convened."""
+        if not names:
+            self.renewal_warning.set_result("warn", "")
+            return
+        title = ngettext("{count} member has not renewed", "{count} members have not renewed", len(names))
+        advice = ngettext(
+            "{names} will be convened, unless you record a departure.",
+            "{names} will be convened, unless you record their departure.",
+            len(names),
+            names=format_truncated_names(names),
+        )
+        self.renewal_warning.set_result("warn", title, advice)
 
     def _update_main_button(self, detail: MeetingDetail) -> None:
         """Set the primary button to the meeting's next step."""

@@ -16,6 +16,7 @@ from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route, StatutesRoute
 from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.dues.routes import RenewalsRoute
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
@@ -79,6 +80,7 @@ class MeetingOverviewData:
     later_statutes_on: date | None
     offers_statutes: bool
     minors_without_guardian: Mapping[int, str]
+    unrenewed_names: tuple[str, ...]
 
 
 def load_meeting_list(app: Application) -> tuple[tuple[MeetingRow, ...], date, Any]:
@@ -99,6 +101,7 @@ def load_meeting_overview(app: Application, meeting_id: int) -> MeetingOverviewD
         later_statutes_on=app.statutes.later_statutes_date(meeting_id),
         offers_statutes=is_to_convene and not app.statutes.is_interview_begun(),
         minors_without_guardian=app.meetings.minors_without_guardian(meeting_id) if is_to_convene else {},
+        unrenewed_names=app.meetings.unrenewed_names(meeting_id) if is_to_convene else (),
     )
 
 
@@ -370,6 +373,7 @@ class MeetingsPage(Page, ScanHandler):
         self.view.quorum.show_quorum(overview.roll, overview.quorum)
         self.view.show_later_statutes(overview.later_statutes_on)
         self.view.show_advice(overview.offers_statutes, overview.minors_without_guardian)
+        self.view.show_unrenewed(overview.unrenewed_names)
         roll_tool = self.record_actions.find_tool(MeetingStep.ROLL)
         self.view.quorum.show_tool_link(_(roll_tool.title) if roll_tool is not None else "")
         if self.right.currentIndex() == 0:
@@ -574,6 +578,7 @@ def connect_page_signals(page: MeetingsPage) -> None:
     editing = page.editing
     page.list.chosen.connect(page.on_meeting_selected)
     page.view.rules.statutes_requested.connect(lambda: page.context.go_to(StatutesRoute()))
+    page.view.departures_button.clicked.connect(lambda: page.context.go_to(RenewalsRoute()))
     page.view.member_requested.connect(lambda party_id: page.context.go_to(MemberRoute(party_id)))
     page.list.clicked.connect(page.on_meeting_clicked)
     page.list.entered.connect(lambda _row: page.enter_meeting())

@@ -20,7 +20,7 @@ from secretariat.features.committees.models import Committee
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
-from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.dues.rules import DuesStatus, DuesStatusResult
 from secretariat.features.events.rules import EventKind
 from secretariat.features.finance.rules.periods import DAY, AccountingPeriod
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
@@ -77,7 +77,12 @@ from secretariat.features.tasks.queries import IS_PLANNED
 from secretariat.features.tasks.rules import NoteKind
 
 _TREND_YEARS = 6
-_SETTLED = (DuesStatus.UP_TO_DATE, DuesStatus.EXEMPT)
+
+
+def _is_settled(status: DuesStatusResult) -> bool:
+    if status.standing is DuesStatus.TO_RENEW:
+        return not status.renewal
+    return status.standing in (DuesStatus.UP_TO_DATE, DuesStatus.EXEMPT)
 
 
 def count_members(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
@@ -100,7 +105,7 @@ def count_members(context: ReportContext, span: AccountingPeriod) -> Iterator[Co
         if context.member_kind.has_organisations:
             up_to_date = {id_ for id_ in lines if dues_statuses[id_].is_up_to_date}
         else:  # in a club, « à jour » means paid, whatever the due date
-            up_to_date = {id_ for id_ in lines if dues_statuses[id_].standing in _SETTLED}
+            up_to_date = {id_ for id_ in lines if _is_settled(dues_statuses[id_])}
         yield build_count_figure("up_to_date", (line for id_, line in lines.items() if id_ in up_to_date))
     if any(context.get_member_area(id_) != UNKNOWN for id_ in members):
         yield from _count_areas(context, lines, with_jobs)

@@ -128,7 +128,7 @@ def test_rates_page_adds_a_rate_and_refuses_to_remove_one_in_use(club: Club) -> 
     view.editor.add_button.click()
     club.qtbot.keyClicks(view.editor.lines[-1].name, "Soutien")
     club.qtbot.keyClicks(view.editor.lines[-1].amount, "80")
-    view.prorata.set_value(Prorata.MONTH)
+    view.prices.prorata.set_value(Prorata.MONTH)
     view.save_button.click()
     club.settle()
     season = club.app.dues.current_season()

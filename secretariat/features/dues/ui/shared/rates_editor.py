@@ -1,4 +1,4 @@
-"""Edit a list of rates: a name and an amount, per person or per household."""
+"""Edit a list of rates: a name and an amount, per person or per household. Activities use the same rows."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _
+from secretariat.core.i18n import N_, _
 from secretariat.core.money import EUR, Currency
 from secretariat.features.dues.rules.rate_validation import find_rate_errors
-from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -34,16 +34,20 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, Fiel
 class RateLine(QWidget):
     """Edit one rate, with its error message below."""
 
+    name_hint = N_("Name of the rate")
+    remove_tip = N_("Remove this rate")
+    missing_amount = N_("Enter the amount, or 0 if this rate is free.")
+
     def __init__(self, rate: Rate | None, currency: Currency) -> None:
         super().__init__()
         self.category_id = rate.category_id if rate else None
         self.error = ""
-        self.name = make_placeholder_edit(_("Name of the rate"))
+        self.name = make_placeholder_edit(_(self.name_hint))
         self.amount = with_accessible_name(MoneyEdit(currency=currency), _("Amount"), width=120)
         self.amount.setPlaceholderText(_("Amount"))
         self.payer = ComboField([(False, _("per person")), (True, _("per household"))])
         with_accessible_name(self.payer, _("Per person or per household"), min_width=150)
-        self.remove = icon_button("x", _("Remove this rate"))
+        self.remove = icon_button("x", _(self.remove_tip))
         self.remove.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # emptying both fields also removes the rate
         self._message = FieldMessage()
         self.setLayout(column(row((self.name, 1), self.amount, self.payer, self.remove), self._message, spacing=2))
@@ -69,7 +73,7 @@ class RateLine(QWidget):
     def find_amount_error(self) -> str:
         """Return why the amount cannot be read, or an empty string."""
         try:
-            return _("Enter the amount, or 0 if this rate is free.") if self.amount.checked_value() is None else ""
+            return _(self.missing_amount) if self.amount.checked_value() is None else ""
         except UserError as error:
             return str(error)
 
@@ -90,13 +94,15 @@ class RatesEditor(QWidget):
 
     changed = Signal()
     finished = Signal()
+    line_type = RateLine
+    add_label = N_("Add a rate")
 
     def __init__(self, currency: Currency = EUR, *, has_households: bool = True, min_rows: int = 1) -> None:
         super().__init__()
         self.lines: list[RateLine] = []
         self._currency, self._has_households, self._min_rows = currency, has_households, min_rows
         self._rows = column(spacing=6)
-        self.add_button = button(_("Add a rate"), "link", icon="plus", on=self.add_rate, compact=True)
+        self.add_button = button(_(self.add_label), "link", icon="plus", on=self.add_rate, compact=True)
         self.setLayout(column(self._rows, row(self.add_button, None), spacing=6))
         self.set_rates(())
 
@@ -114,7 +120,7 @@ class RatesEditor(QWidget):
     def validate(self) -> bool:
         """Show each row's error, focus the first, and return whether all rows are valid."""
         lines = [line for line in self.lines if not line.is_blank]
-        errors = find_rate_errors(self.rates())
+        errors = self._find_errors()
         for position, line in reversed(list(enumerate(lines))):
             rate = line.rate()
             is_name_wrong = position in errors and rate.amount >= 0
@@ -123,6 +129,20 @@ class RatesEditor(QWidget):
             if line.error:
                 _focus(field)
         return not any(line.error for line in lines)
+
+    def _find_errors(self) -> dict[int, UserError]:
+        return find_rate_errors(self.rates())
+
+    def show_error(self, position: int, error: UserError) -> None:
+        """Show a refusal under a row, given its position among those that are not blank."""
+        lines = [line for line in self.lines if not line.is_blank]
+        if position < len(lines):  # rows may have been removed while saving
+            lines[position].show_error(str(error))
+            _focus(lines[position].name)
+
+    def list_tab_stops(self) -> list[QWidget]:
+        """List the controls in reading order."""
+        return [*(field for line in self.lines for field in (line.name, line.amount, line.payer)), self.add_button]
 
     def set_currency(self, currency: Currency) -> None:
         """Set the currency of the amounts, without converting them."""
@@ -163,7 +183,7 @@ class RatesEditor(QWidget):
         return True
 
     def _append_line(self, rate: Rate | None) -> RateLine:
-        line = RateLine(rate, self._currency)
+        line = self.line_type(rate, self._currency)
         previous = self.lines[-1].payer if self.lines else None
         self.lines.append(line)
         self._rows.addWidget(line)
@@ -198,6 +218,37 @@ class RatesEditor(QWidget):
                 self._append_line(None)
             self.setFocusProxy(self.lines[0].name)
             self.changed.emit()
+
+
+class ActivityLine(RateLine):
+    """Edit one activity, whose id takes the place of the category's."""
+
+    name_hint = N_("Name of the activity")
+    remove_tip = N_("Remove this activity")
+    missing_amount = N_("Enter the price, or 0 if this activity is free.")
+
+
+class ActivitiesEditor(RatesEditor):
+    """Edit the activities of a season and their prices."""
+
+    line_type = ActivityLine
+    add_label = N_("Add an activity")
+
+    def __init__(self, currency: Currency = EUR) -> None:
+        super().__init__(currency, has_households=False)
+
+    def set_activities(self, activities: Sequence[PricedActivity]) -> None:
+        """Replace the rows."""
+        self.set_rates([Rate(name=item.name, amount=item.amount, category_id=item.activity_id) for item in activities])
+
+    def activities(self) -> tuple[PricedActivity, ...]:
+        """Return the activities of the rows that are not blank."""
+        return tuple(
+            PricedActivity(name=rate.name, amount=rate.amount, activity_id=rate.category_id) for rate in self.rates()
+        )
+
+    def _find_errors(self) -> dict[int, UserError]:
+        return {}  # names are checked on saving, against those of other seasons too
 
 
 def _focus(field: QLineEdit) -> None:

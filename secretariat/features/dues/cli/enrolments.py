@@ -1,0 +1,67 @@
+"""Define the commands that price activities and enrol members."""
+
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from secretariat.cli.command_context import CommandContext, add_command, parse_year_argument
+from secretariat.cli.console import echo, echo_error, echo_json_rows, echo_table
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list, format_money
+from secretariat.core.money import get_currency, parse_amount
+from secretariat.core.text_normalization import normalize
+from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.members.cli import find_member_id
+
+
+def add_enrolment_commands(dues: Any) -> None:
+    """Register ``dues activities`` and ``dues enrol``."""
+    activities = add_command(
+        dues, "activities", set_activities, _("show the activities, or add and change some"), has_json=True
+    )
+    activities.add_argument("activities", nargs="*", metavar=_("NAME=AMOUNT"))
+    enrol = add_command(dues, "enrol", enrol_members, _("enrol members for a season"))
+    enrol.add_argument("members", nargs="+", metavar=_("MEMBER"))
+    for parser in (activities, enrol):
+        parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+
+
+def set_activities(context: CommandContext, arguments: Any) -> None:
+    """Add or reprice the given activities of a season, and print all of its activities."""
+    app = context.app
+    period = app.association.period(date(arguments.year, 12, 31) if arguments.year else None)
+    currency = get_currency(app.association.detail().currency)
+    activities = {normalize(activity.name): activity for activity in app.dues.activities(period.year)}
+    for text in arguments.activities:
+        name, _sign, price = text.rpartition("=")
+        if not name:
+            raise UserError(N_("“{text}” is not an activity. Write for example Piano=150."), text=text)
+        amount = parse_amount(price, currency)
+        activity = activities.get(normalize(name), PricedActivity(name=name, amount=amount))
+        activities[normalize(name)] = replace(activity, amount=amount)
+    if arguments.activities:
+        app.dues.save_activities(list(activities.values()), period.year)
+    saved = app.dues.activities(period.year)
+    if arguments.json:
+        echo_json_rows(saved, "name amount")
+    elif saved:
+        rows = [(activity.name, format_money(activity.amount, currency)) for activity in saved]
+        echo_table((_("Activities {year}", year=period.label), _("Amount")), rows)
+    else:
+        echo(_("There are no activities in {year}.", year=period.label))
+
+
+def enrol_members(context: CommandContext, arguments: Any) -> None:
+    """Enrol members with those who share their household rate; print the amounts, and who was not enrolled."""
+    app = context.app
+    named = {find_member_id(app, text): text for text in arguments.members}
+    plan = app.dues.enrol(list(named), arguments.year)
+    for due in (*plan.dues, *plan.free):
+        names = format_list([member.name for member in due.enrollees])
+        amount = format_money(due.owed, plan.currency)
+        echo(_("Enrolment of {name} for {year}: {amount}.", name=names, year=due.label, amount=amount))
+    problems = {member.party_id: member.problem for member in plan.left_out}
+    for party_id in sorted(named.keys() - plan.by_party.keys()):
+        reason = problems.get(party_id) or _("already enrolled, or not an active member")
+        echo_error(_("Not requested: {name} ({reason})", name=named[party_id], reason=reason))

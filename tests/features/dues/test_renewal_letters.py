@@ -1,0 +1,159 @@
+"""Test renewal letters, and what other letters say of activities, discounts, the next season and late additions."""
+
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.application.initial_setup import InitialSetup
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.member_kind import MemberKind
+from secretariat.core.progress import Progress
+from secretariat.core.questions import answering
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.dues.commands import CallDues, MarkCallsSent, SaveScale, SimulateScale, StartSeason
+from secretariat.features.dues.dashboard import iter_newcomer_call_todos
+from secretariat.features.dues.routes import SendDuesCallRoute
+from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
+from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.models import Mailing
+from secretariat.features.mail.queries import PendingMessage
+from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.stale_mail import find_stale_reason
+from secretariat.features.members.commands import BulkChange
+from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.discounts import Discount
+from tests.helpers.backdating import on_day
+from tests.helpers.club import CHOIR_RATES, create_club
+from tests.helpers.families import SENDER, add_person
+from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.services.dues_letters_sample import record_sent_letter
+
+
+@pytest.fixture
+def ids(app: Application) -> dict[str, int]:
+    """Create a club in 2026-2027: a couple, a free member, and Anne, who takes piano and has 10 % off."""
+    rates = create_club(app)
+    app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    options = {"activity_ids": (app.dues.activities()[0].activity_id,), "discount": Discount(percent=10, reason="RSA")}
+    ids = {
+        "Anne": add_person(app, "Anne Petit", email="anne@example.org", **options),
+        "Michel": add_person(app, "Michel Duval", category_id=rates["Couple"], email="duval@example.org"),
+        "Annie": add_person(app, "Annie Duval", category_id=rates["Couple"]),
+        "Emma": add_person(app, "Emma Roux", category_id=rates["Gratuit"]),
+    }
+    app.members.group_into_household([ids["Michel"], ids["Annie"]])
+    return ids
+
+
+def read_letter(letters: Correspondence, party_id: int, folder: Path) -> str:
+    target = folder / f"{letters.kind}-{party_id}.pdf"
+    letters.write_pages(target, [row for row in letters.addressees if row.party_id == party_id], (), Progress())
+    return flat(texts(target.read_bytes())[0])
+
+
+def queue_renewal(app: Application, party_id: int) -> int:
+    letters = app.dues_letters.prepare_renewals(2027)
+    return queue_mailing(app, letters, {party_id: (Channel.EMAIL,)}, enclosures=(), sender=SENDER)
+
+
+def find_withdrawal(app: Application, mailing_id: int, party_id: int) -> StaleReason | None:
+    with app.store.read() as unit:
+        mailing = unit.get(Mailing, mailing_id)
+        return find_stale_reason(PendingMessage(unit.session, mailing, [party_id], "", app.clock.now()))
+
+
+def create_called_association(app: Application) -> None:
+    InitialSetup(CreateAssociation(name="Amicale", member_kind=MemberKind.BOTH), CHOIR_RATES).perform(app)
+
+
+def test_each_household_is_invited_once_with_its_amount(app: Application, ids: dict[str, int], tmp_path: Path) -> None:
+    assert not app.dues_letters.prepare_renewals(2026).addressees
+    letters = app.dues_letters.prepare_renewals(2027)
+    assert [row.party_id for row in letters.addressees if not row.exclusion_reason] == [ids["Michel"], ids["Anne"]]
+    text = read_letter(letters, ids["Anne"], tmp_path)
+    assert "171,00 €. Elle comprend l’activité Piano. Elle tient compte de votre réduction de 10 %" in text
+    assert not [word for word in ("RSA", "reste", "dû", "retard") if word in text]
+    text = read_letter(app.dues_letters.prepare_renewals(2027, [ids["Annie"]]), ids["Michel"], tmp_path)
+    assert "l’adhésion de Michel Duval et Annie Duval" in text
+    assert "65,00 €" in text
+
+
+def test_a_renewal_letter_is_no_reminder_and_is_not_sent_twice(app: Application, ids: dict[str, int]) -> None:
+    queue_renewal(app, ids["Anne"])
+    assert not app.dues_letters.prepare_reminders().debtors[ids["Anne"]].reminder_history
+    assert app.dues_letters.prepare_renewals(2027, [ids["Anne"]]).addressees[0].exclusion_reason
+    app.undo()
+    assert not app.dues_letters.prepare_renewals(2027, [ids["Anne"]]).addressees[0].exclusion_reason
+
+
+def test_a_waiting_letter_is_withdrawn_by_a_renewal_or_a_new_price(app: Application, ids: dict[str, int]) -> None:
+    to_anne = queue_renewal(app, ids["Anne"])
+    to_michel = queue_renewal(app, ids["Michel"])
+    app.dues.enrol([ids["Annie"]], 2027)
+    assert find_withdrawal(app, to_michel, ids["Michel"]) is StaleReason.RENEWED
+    assert find_withdrawal(app, to_anne, ids["Anne"]) is None
+    app.dues.start_season(
+        StartSeason(year=2027, rates=tuple(replace(r, amount=r.amount * 2) for r in app.dues.rates()))
+    )
+    assert find_withdrawal(app, to_anne, ids["Anne"]) is StaleReason.PRICE
+
+
+def test_letters_about_the_next_season_give_its_whole_amount(
+    app: Application, ids: dict[str, int], tmp_path: Path
+) -> None:
+    anne = ids["Anne"]
+    assert "Il reste 171,00 €" in read_letter(app.dues_letters.prepare_reminders(), anne, tmp_path)
+    app.dues.mark_paid([anne], PaymentMethod.CASH, app.today)
+    app.dues.enrol([anne], 2027)
+    assert anne not in app.dues_letters.prepare_reminders().debtors
+    call = read_letter(app.dues_letters.prepare_calls(2027), anne, tmp_path)
+    assert "171,00 €. Il comprend l’activité Piano. Il tient compte de votre réduction de 10 %" in call
+    assert "depuis" not in call
+    app.dues.mark_paid([anne], PaymentMethod.CASH, app.today, 2027)
+    receipt = read_letter(app.dues_letters.prepare_receipts([app.dues.payments()[0].id]), anne, tmp_path)
+    assert "171,00 € pour votre cotisation 2027-2028" in receipt
+    assert "Il reste" not in receipt
+    certificate = read_letter(app.dues_letters.prepare_certificates(2027), anne, tmp_path)
+    assert "171,00 € a été réglée le" in certificate
+    assert "l’activité Piano" in certificate
+
+
+def test_the_expected_total_counts_activities_and_discounts(app: Application, ids: dict[str, int]) -> None:
+    forecast = app.dues.simulate_scale(copy_fields(SimulateScale, app.dues.scale_detail().scales[0]))
+    assert forecast.total.amount == 171 + 65
+
+
+def test_a_later_change_is_not_taken_for_the_reduction_that_a_discount_beat(app: Application) -> None:
+    create_called_association(app)
+    rule = Reduction(kind=ReductionKind.FIRST_YEAR, percent=10)
+    app.dues.save_scale(copy_fields(SaveScale, app.dues.scale_detail().scales[0], reductions=(rule,)))
+    anne = add_person(app, "Anne Petit", joined_on=app.today, discount=Discount(percent=25))
+    app.dues.call_dues(copy_fields(CallDues, app.dues.campaign_draft()))
+    with answering(lambda _question: True):
+        app.members.bulk_change(BulkChange(party_ids=(anne,), discount=Discount(percent=50)))
+    (due,) = app.dues.member_dues(anne)
+    assert (due.called, due.reduction_percent, due.reduction) == (20, 10, "")
+
+
+@pytest.mark.both_databases
+def test_a_member_added_after_the_call_is_offered_hers_until_it_is_written(app: Application) -> None:
+    create_called_association(app)
+    add_person(app, "Anne Petit")
+    campaign_id = app.dues.call_dues(copy_fields(CallDues, app.dues.campaign_draft()))
+    app.dues.mark_calls_sent(MarkCallsSent(id=campaign_id, version=1, sent_on=app.today))
+    karim = add_person(app, "Karim Amar")
+    assert app.dues.member_dues(karim)[0].last_sent_on is None
+    assert [todo.route for todo in iter_newcomer_call_todos(app)] == [SendDuesCallRoute(2027, (karim,))]
+    late_on = date(2027, 10, 2)
+    with on_day(app, late_on):
+        assert [row.exclusion_reason for row in app.dues_letters.prepare_calls(2027, [karim]).addressees] == [None]
+        record_sent_letter(app, karim, late_on, kind="dues_call", about_table="campaign", about_id=campaign_id)
+        assert app.dues.member_dues(karim)[0].last_sent_on == late_on
+        assert not list(iter_newcomer_call_todos(app))

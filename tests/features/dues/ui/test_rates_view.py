@@ -1,0 +1,125 @@
+"""Test the prices of a club's seasons on screen: rates, activities and late joining."""
+
+# ruff: noqa: F811
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from PySide6.QtWidgets import QApplication, QLabel
+from pytestqt.qtbot import QtBot
+
+from secretariat.application import Application
+from secretariat.features.dues.commands import StartSeason
+from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.rules.pricing import LateJoining
+from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.dues.ui.rates_view import ActivityPricesDialog, NewSeasonDialog, RatesView
+from secretariat.features.dues.ui.scale_editor import ScaleView
+from secretariat.features.members.rules.discounts import Discount
+from secretariat.ui.context import UiContext, make_context
+from secretariat.ui.theme import Theme
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.ui.dues_page import app  # noqa: F401
+
+
+@pytest.fixture
+def context(app_theme: Theme, app: Application) -> UiContext:
+    create_club(app)
+    context = make_context(QApplication.instance(), app_theme, app)
+    context.member_kind = app.member_kind
+    app.changes.subscribe(context.feed.post)
+    return context
+
+
+@pytest.fixture
+def view(qtbot: QtBot, context: UiContext) -> RatesView:
+    view = RatesView(context)
+    qtbot.addWidget(view)
+    view.resize(1366, 640)
+    view.show()
+    qtbot.waitUntil(lambda: bool(view.title.text()))
+    return view
+
+
+def save(qtbot: QtBot, view: RatesView) -> None:
+    assert view.prices.is_dirty
+    view.save_button.click()
+    qtbot.waitUntil(lambda: not view.prices.is_dirty)
+
+
+def test_activities_stay_behind_a_link_until_used(qtbot: QtBot, app: Application, view: RatesView) -> None:
+    assert not view.prices.activities.isVisible()
+    view.prices.activities_link.click()
+    line = view.prices.activities.lines[0]
+    qtbot.keyClicks(line.amount, "150")
+    view.save_button.click()
+    qtbot.waitUntil(lambda: "activité" in line.error)
+    qtbot.keyClicks(line.name, "Piano")
+    save(qtbot, view)
+    assert [(item.name, item.amount) for item in app.dues.activities()] == [("Piano", 150)]
+
+
+def test_the_rule_for_late_joiners_reaches_unpaid_dues(qtbot: QtBot, app: Application, view: RatesView) -> None:
+    ava = add_person(app, "Ava Tardif", joined_on=date(2027, 3, 15))
+    view.prices.late_link.click()
+    view.prices.prorata.set_value(Prorata.FROM_DATE)
+    view.save_button.click()
+    qtbot.waitUntil(view.prices.strip.isVisible)
+    qtbot.keyClicks(view.prices.late_percent, "50")
+    qtbot.keyClicks(view.prices.late_from, "1/3")
+    save(qtbot, view)
+    assert view.prices.late_from.value() == date(2027, 3, 1)
+    assert app.dues.member_dues(ava)[0].called == 20
+    view.prices.prorata.set_value(Prorata.NONE)
+    save(qtbot, view)
+    assert app.dues.member_dues(ava)[0].called == 40
+
+
+def test_the_next_season_is_opened_then_edited_apart(qtbot: QtBot, app: Application, view: RatesView) -> None:
+    app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    anne = add_person(app, "Anne Petit", discount=Discount(percent=10))
+    add_person(app, "Karim Amar", discount=Discount(percent=50, year=2026))
+    running = app.dues.current_season()
+    view.new_season.click()
+    qtbot.waitUntil(lambda: view.findChild(NewSeasonDialog) is not None)
+    dialog = view.findChild(NewSeasonDialog)
+    text = flat(" ".join(item.text() for item in dialog.findChildren(QLabel)))
+    assert "1 réduction durable est reconduite. 1 réduction limitée à 2026-2027 prend fin." in text
+    dialog.save_button.click()
+    qtbot.waitUntil(lambda: "2027-2028" in view.title.text())
+    view.prices.activities.lines[0].amount.set_value(Decimal(160))
+    view.editor.lines[0].remove.click()
+    save(qtbot, view)
+    current, following = app.dues.open_seasons()
+    assert current == running
+    assert (following.rates, following.activities[0].amount) == (running.rates[1:], 160)
+    assert app.dues.member_dues(anne)[0].called == 36
+    view.season_choice.set_value(2026)
+    view.season_choice.activated.emit(0)
+    assert view.editor.rates() == running.rates
+
+
+def test_the_scale_editor_keeps_a_discount_from_a_date_and_opens_activities(
+    qtbot: QtBot, app: Application, context: UiContext
+) -> None:
+    rule = LateJoining(Prorata.FROM_DATE, 50, date(2027, 3, 1))
+    app.dues.start_season(StartSeason(year=2026, rates=app.dues.rates(), late_joining=rule))
+    view = ScaleView(context)
+    qtbot.addWidget(view)
+    view.resize(1366, 640)
+    view.show()
+    qtbot.waitUntil(lambda: view.prorata.value() is Prorata.FROM_DATE)
+    view.new_record()
+    view.save()
+    qtbot.waitUntil(lambda: len(app.dues.open_seasons()) == 2)
+    assert app.dues.open_seasons()[1].late_joining == rule
+    view.amounts.activities_link.click()
+    qtbot.waitUntil(lambda: view.findChild(ActivityPricesDialog) is not None)
+    dialog = view.findChild(ActivityPricesDialog)
+    dialog.editor.set_activities([PricedActivity(name="Salon", amount=Decimal(90))])
+    dialog.submit()
+    qtbot.waitUntil(lambda: bool(app.dues.activities(2027)))
+    assert not app.dues.activities(2026)
