@@ -32,7 +32,6 @@ from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.members.hookspecs import (
-    ADD_RATES,
     BEFORE_DELETION,
     LATER_JOINERS,
     LISTED_PAYMENTS,
@@ -59,9 +58,7 @@ if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
     from secretariat.features.mail.correspondence import Correspondence
-    from secretariat.features.members.importing.rows import RateAnswer
-    from secretariat.formats.table_reader import ParsedTable
-    from secretariat.importing.values import ValueAnswers
+    from secretariat.features.members.hookspecs import ListedDuesSource
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
 
@@ -139,20 +136,11 @@ def _write_off_dues(unit: WriteUnit, party_id: int, on: date, reason: str) -> No
     write_off_dues(unit, party_id, on, reason)
 
 
-@ADD_RATES.implement(FEATURE)
-def _add_imported_rates(unit: WriteUnit, answers: Sequence[RateAnswer], today: date) -> None:
-    from secretariat.features.dues.service.member_list_payment_import import add_imported_rates
-
-    add_imported_rates(unit, answers, today)
-
-
 @LISTED_PAYMENTS.implement(FEATURE)
-def _read_listed_payments(
-    session: Session, table: ParsedTable, keys: Sequence[str], today: date, answers: ValueAnswers
-) -> ListedPayments:
+def _read_listed_payments(session: Session, source: ListedDuesSource) -> ListedPayments:
     from secretariat.features.dues.service.member_list_payment_import import DuesPaymentImporter
 
-    return DuesPaymentImporter(session, table, keys, today, answers)
+    return DuesPaymentImporter(session, source)
 
 
 def _add_commands(commands: Any) -> None:

@@ -8,7 +8,13 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
+from secretariat.cli.command_context import (
+    CommandContext,
+    add_command,
+    add_command_group,
+    check_document_path,
+    parse_year_argument,
+)
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.fuzzy import find_similar_names
@@ -28,7 +34,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.features.member_directory.member_filter_evaluation import MemberPredicate
     from secretariat.features.member_directory.rows import MemberRow
-    from secretariat.features.members.importing.rows import ImportAnswers, ImportReport
+    from secretariat.features.members.importing.rows import ImportAnswers, ImportReport, RateAnswer
     from secretariat.importing.values import ValueQuestion
 
 
@@ -140,6 +146,12 @@ def add_commands(commands: Any) -> None:
     import_parser.add_argument("--households", action="store_true", help=households_help)
     rate_help = _("say what an unknown rate is: Family=90/household creates it, Teen=Reduced uses an existing one")
     import_parser.add_argument("--rate", action="append", default=[], metavar=_("NAME=…"), dest="rates", help=rate_help)
+    activity_help = _("say what an unknown activity is: Piano=150 creates it, Singing=Choir uses an existing one")
+    import_parser.add_argument(
+        "--activity", action="append", default=[], metavar=_("NAME=…"), dest="activities", help=activity_help
+    )
+    year_help = _("enrol everybody on the list for the season that starts in this year")
+    import_parser.add_argument("--year", type=parse_year_argument, metavar="Y", help=year_help)
     value_help = _("say what a value of a column means: 5:Later=unpaid")
     import_parser.add_argument(
         "--value", action="append", default=[], metavar="N:VALUE=…", dest="values", help=value_help
@@ -224,7 +236,7 @@ def _echo_persons(app: Application, rows: Sequence[MemberRow]) -> None:
 
 def import_members(context: CommandContext, arguments: Any) -> None:
     """Import members from a spreadsheet or vCard file and print a report of the changes."""
-    from secretariat.features.members.importing.rate_matching import UnknownRatesError
+    from secretariat.features.members.importing.rate_matching import UnknownActivitiesError, UnknownRatesError
 
     answers, overrides = _parse_import_answers(context.app, arguments), {}
     for pair in arguments.mapping:
@@ -254,6 +266,11 @@ def import_members(context: CommandContext, arguments: Any) -> None:
             ),
             refusal=error,
         ) from error
+    except UnknownActivitiesError as error:
+        message = N_(
+            "{refusal} Add --activity NAME=AMOUNT to create it, or --activity NAME=OTHER to use an existing one."
+        )
+        raise UnknownActivitiesError(message, refusal=error) from error
     except TicketListError as error:
         message = N_("{refusal} Use “secretariat events import”, or add --anyway to import it as members.")
         raise TicketListError(message, refusal=error) from error
@@ -285,6 +302,9 @@ def import_members(context: CommandContext, arguments: Any) -> None:
         (echo_error if arguments.json else echo)(note)
     if arguments.dry_run and not arguments.json:
         echo(_("This was a dry run. Nothing was saved."))
+    has_open_values = any(question.key not in answers.values for question in report.value_questions)
+    if not arguments.dry_run and (has_open_values or report.count_left_out()):
+        raise UserError(N_("Some lines or payments were left out, as explained above. The rest was imported."))
 
 
 def _format_value_question(question: ValueQuestion) -> str:
@@ -302,14 +322,12 @@ def _format_value_question(question: ValueQuestion) -> str:
     )
 
 
-def _parse_import_answers(app: Application, arguments: Any) -> ImportAnswers:
-    from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+def _parse_price_options(app: Application, options: Sequence[str]) -> dict[str, RateAnswer]:
     from secretariat.core.money import get_currency, parse_amount
-    from secretariat.features.members.importing.rows import ImportAnswers, RateAnswer
-    from secretariat.importing.values import normalize_value
+    from secretariat.features.members.importing.rows import RateAnswer
 
     rates = {}
-    for option in arguments.rates:
+    for option in options:
         name, _equals, value = (part.strip() for part in option.partition("="))
         amount_text, _slash, payer = value.partition("/")
         if value[:1].isdecimal() and normalize(payer) in ("", "person", "personne", "household", "foyer"):
@@ -319,6 +337,14 @@ def _parse_import_answers(app: Application, arguments: Any) -> ImportAnswers:
             )
         else:
             rates[name] = RateAnswer(name=value)
+    return rates
+
+
+def _parse_import_answers(app: Application, arguments: Any) -> ImportAnswers:
+    from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+    from secretariat.features.members.importing.rows import ImportAnswers
+    from secretariat.importing.values import normalize_value
+
     values = {}
     for option in arguments.values:
         if (parts := re.fullmatch(r"(\d+):(.*)=(\w+)", option)) is None:
@@ -327,11 +353,30 @@ def _parse_import_answers(app: Application, arguments: Any) -> ImportAnswers:
             )
         values[int(parts[1]) - 1, normalize_value(parts[2])] = parts[3]
     paid_on = parse_date(arguments.paid_on, DateTense.PAST, app.today) if arguments.paid_on else None
-    return ImportAnswers(rates=rates, accepts_all=arguments.households, paid_on=paid_on, values=values)
+    return ImportAnswers(
+        rates=_parse_price_options(app, arguments.rates),
+        activities=_parse_price_options(app, arguments.activities),
+        year=arguments.year,
+        accepts_all=arguments.households,
+        paid_on=paid_on,
+        values=values,
+    )
 
 
 def _iter_import_notes(report: ImportReport, arguments: Any, paid_on: date) -> Iterator[str]:
-    """Yield the sentences on an import's rates, households, new fields and payments."""
+    """Yield the sentences on an import's season, rates, households, new fields and payments."""
+    season = report.season
+    if season.label:
+        yield _("This list is for the {season} season. Use --year to choose another.", season=season.label)
+    if season.lowered_count:
+        yield ngettext(
+            "{count} amount is below the price. It becomes a discount for this season only.",
+            "{count} amounts are below the price. They become discounts for this season only.",
+            season.lowered_count,
+        )
+    for question in report.activity_questions:
+        if question.answer is None:
+            yield _("The activity “{name}” does not exist yet. Use --activity to say what it is.", name=question.name)
     for question in report.rate_questions:
         if question.answer is None:
             yield _("The rate “{name}” does not exist yet. Use --rate to say what it is.", name=question.name)

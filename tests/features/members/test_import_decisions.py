@@ -13,7 +13,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.core.money import EUR
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.importing import DuesColumns
+from secretariat.features.dues.importing.payment_columns import DuesColumns
 from secretariat.features.members.commands import AddConsent, EditMember
 from secretariat.features.members.importing.column_mapping import detect_column_mapping
 from secretariat.features.members.importing.rows import ImportAnswers, ImportReport

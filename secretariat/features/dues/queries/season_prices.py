@@ -166,6 +166,14 @@ class SeasonPrices:
     def _criteria(self) -> dict[int, ReductionCriteria]:
         return load_reduction_criteria(self._session)
 
+    def assume_rate(self, category_id: int, name: str, amount: Decimal | None, *, is_per_household: bool) -> None:
+        """Add a rate that is not saved yet, for a preview; ``amount`` is None if it has no price."""
+        self._rate_names[category_id] = name
+        if amount is not None:
+            self.lines[category_id] = (ScaleLineRow(category_id=category_id, amount=amount),)
+        if is_per_household:
+            self.household_rate_ids.add(category_id)
+
     def price_activities(self, activity_ids: Iterable[int]) -> dict[int, Decimal]:
         """Return the prices of activities by id, without those that the season does not offer."""
         return {id_: self.activities[id_] for id_ in sorted(activity_ids) if id_ in self.activities}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
@@ -14,6 +14,7 @@ from uuid import uuid4
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
@@ -25,22 +26,30 @@ from secretariat.features.association.queries import load_currency, load_member_
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.importing import PAYMENT_CHOICES, DuesColumns, ParsedDuesEntry
+from secretariat.features.dues.importing.amounts_due import find_amount_due_column
+from secretariat.features.dues.importing.payment_columns import PAYMENT_CHOICES, DuesColumns, ParsedDuesEntry
 from secretariat.features.dues.models import Due
-from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.payments_and_credits import load_called_dues
-from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
-from secretariat.features.dues.queries.scales import load_scale_lines, load_scale_reductions
+from secretariat.features.dues.queries.rates import (
+    find_open_next_season,
+    find_year_scale,
+    load_activities,
+    load_period,
+    load_rates,
+    load_season,
+)
+from secretariat.features.dues.queries.scales import load_scale_reductions
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rules import Prorata
-from secretariat.features.dues.rules.rates import Rate
-from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_scale_line, group_lines_by_category
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
+from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.due_adjustment_and_collection import waive_due
-from secretariat.features.dues.service.enrolling import enrol_payers
+from secretariat.features.dues.service.enrolling import check_can_enrol, enrol, enrol_payers
+from secretariat.features.dues.service.member_list_dues import ListedSeason
+from secretariat.features.dues.service.member_list_enrolments import ListedEnrolments
 from secretariat.features.dues.service.payments import insert_payments
 from secretariat.features.dues.service.price_following import following_prices
-from secretariat.features.dues.service.rates import write_rates
+from secretariat.features.dues.service.rates import load_season_to_price, write_rates
 from secretariat.features.dues.service.record_following import follow_record_changes
 from secretariat.features.dues.service.repricing import keep_protected
 from secretariat.features.dues.text import format_payment_method
@@ -55,14 +64,16 @@ from secretariat.features.finance.queries.allocations import (
     select_splits,
 )
 from secretariat.features.finance.rules import ZERO, TransactionKind
-from secretariat.features.members.hookspecs import LinePaymentsPreview, ListedMember
-from secretariat.features.members.importing.apply_import import build_category_finder
-from secretariat.features.members.importing.rows import Difference, ListedPaymentsSummary, RateAnswer
-from secretariat.features.members.models import Category, Membership
-from secretariat.features.members.queries import select_current_memberships
-from secretariat.formats.table_reader import ParsedTable
-from secretariat.importing.values import ValueAnswers, ValueQuestion, list_value_questions
+from secretariat.features.members.hookspecs import LinePaymentsPreview, ListedDuesSource, ListedMember, NewPrices
+from secretariat.features.members.importing.imported_value_hashes import hash_imported_value
+from secretariat.features.members.importing.rows import (
+    Difference,
+    ListedPaymentsSummary,
+    ListedSeasonSummary,
+)
+from secretariat.importing.values import ValueQuestion, list_value_questions
 
+_RENEWAL_MONTHS = 3
 _OPERATION_PREFIX = "list:"
 """Start of an imported payment's key, « list:2026:… », by which the next import knows it, credit included."""
 
@@ -78,13 +89,13 @@ class _Claim(NamedTuple):
 class _Account:
     """Hold what a list says about one year's dues of a member, of a household, or of a couple on one line.
 
-    ``price`` is what the rates ask of those who have no due yet; None if that is not known.
+    ``price`` is what they will have been asked once the list is imported; None if that is not known.
     """
 
     year: int
     refs: frozenset[int]
     is_household: bool
-    price: Decimal | None
+    price: Decimal | None = None
     claims: list[_Claim] = field(default_factory=list)
 
 
@@ -100,6 +111,8 @@ class _Ledger:
                 self.dues.setdefault((party_id, by_id[due_id].year), by_id[due_id])
         self.imported: dict[tuple[int, int], Decimal] = defaultdict(Decimal)
         self.payment_dates: set[tuple[int, date]] = set()
+        self.by_day: dict[tuple[int, date], dict[int, Decimal]] = defaultdict(dict)
+        """What was paid for each year, by (party id, day)."""
         imported_ids = select(Payment.id).where(Payment.operation.startswith(_OPERATION_PREFIX))
         for payer_id, day, amount, key in session.execute(
             select(Payment.party_id, Payment.paid_on, Payment.amount, Payment.operation)
@@ -107,6 +120,8 @@ class _Ledger:
             self.payment_dates.add((payer_id or 0, day))
             if key and key.startswith(_OPERATION_PREFIX) and (year := key.split(":")[1]).isdecimal():
                 self.imported[payer_id or 0, int(year)] += amount
+                paid = self.by_day[payer_id or 0, day]
+                paid[int(year)] = paid.get(int(year), ZERO) + amount
         self._typed_by_due: dict[int, Decimal] = defaultdict(Decimal)
         self._typed_credits: dict[int, list[tuple[date, Decimal]]] = defaultdict(list)
         payment = alias(Payment, "original")
@@ -116,6 +131,10 @@ class _Ledger:
             .where(Transaction.kind != TransactionKind.REVERSAL, payment.id.not_in(imported_ids.correlate(None)))
         )
         self._typed_by_due |= dict(session.execute(typed.group_by(Split.receivable_id)).all())
+        by_due_and_day = typed.add_columns(payment.paid_on).group_by(Split.receivable_id, payment.paid_on)
+        for due_id, amount, day in session.execute(by_due_and_day):
+            if amount and due_id in by_id:
+                self.by_day[by_id[due_id].party_id, day].setdefault(by_id[due_id].year, amount)
         imported = set(session.scalars(imported_ids))
         for payer_id, credits in load_credits(session).items():
             self._typed_credits[payer_id] = [
@@ -140,19 +159,26 @@ class _Ledger:
 
 
 class DuesPaymentImporter:
-    """Import the dues payments of a member list; nothing is saved before :meth:`record`."""
+    """Import the amounts due and the payments of a member list; only ``add_prices`` and ``record`` write."""
 
-    def __init__(
-        self, session: Session, table: ParsedTable, keys: Sequence[str], today: date, answers: ValueAnswers
-    ) -> None:
-        self._answers = answers
+    def __init__(self, session: Session, source: ListedDuesSource) -> None:
+        self._source = source
+        self._answers = source.answers
         self._unknown_cells: dict[int, list[str]] = defaultdict(list)
         self._exemptions: list[_Claim] = []
-        self._session, self._today, self._headers = session, today, table.headers
+        self._session = session
+        self._today = source.today
+        self._headers = source.table.headers
         self._currency = load_currency(session)
         self._is_club = load_member_kind(session) is MemberKind.PERSONS
         self._campaigns = {campaign.year: campaign for campaign in queries.load_campaign_rows(session)}
-        self._period = period = load_period(session, today)
+        self._running = load_period(session, self._today)
+        named = None
+        if self._answers.year is not None:
+            check_can_enrol(session, load_season_terms(session, self._today, self._answers.year))
+            named = load_season(session, self._answers.year)
+        period = named or self._running
+        self._period = period
         self._years = {
             year: MembershipPeriod(
                 year=year, starts_on=row.starts_on, ends_on=row.ends_on, label=row.label or str(year)
@@ -163,12 +189,21 @@ class DuesPaymentImporter:
         if period.year not in self._years and (self._is_club or self._scale is not None):
             self._years[period.year] = period
         club_year = self._years[period.year] if self._is_club else None
-        self._columns = DuesColumns(table, keys, tuple(self._years.values()), self._currency, today, club_year)
-        self._to_call: dict[int, frozenset[int]] = {}
-        self._scale_lines: dict[int, Mapping[int, tuple[ScaleLineRow, ...]]] = {}
-        self._new_prices: dict[str, Decimal] = {}
+        years = tuple(self._years.values())
+        named = self._years.get(self._answers.year or 0)
+        self._columns = DuesColumns(source.table, source.keys, years, self._currency, self._today, club_year, named)
+        self._amount_column = source.amount_column
+        if self._amount_column is None:
+            self._amount_column = find_amount_due_column(source.table, source.keys, self._columns, period.year)
+        self._new_prices = NewPrices()
+        self._lines: dict[int, ListedMember] = {}
+        self._seasons: dict[int, ListedSeason] = {}
+        self._enrolments: ListedEnrolments | None = None
+        self._used_columns: dict[int, list[int]] = defaultdict(list)
+        self._left_out: set[int] = set()
+        self._known_count = 0
         self._accounts: dict[tuple[int, frozenset[int]], _Account] = {}
-        self._was_imported = False
+        self._was_imported = source.was_imported
         self._payments: dict[int, list[Difference]] = defaultdict(list)
         self._warnings: dict[int, list[str]] = defaultdict(list)
         self._new: list[tuple[_Claim, Decimal]] = []
@@ -187,36 +222,167 @@ class DuesPaymentImporter:
 
     @cached_property
     def rate_amounts(self) -> Mapping[str, Decimal]:
-        return {rate.name: rate.amount for rate in load_rates(self._session, self._today)}
+        return {rate.name: rate.amount for rate in load_rates(self._session, self._period.starts_on)}
+
+    @property
+    def activity_names(self) -> list[str]:
+        return [activity.name for activity in load_activities(self._session, self._period.year)]
 
     def read_price(self, cells: Sequence[str]) -> Decimal | None:
-        return self._columns.read_price(cells)
+        if self._amount_column is None:
+            return self._columns.read_price(cells)
+        return self._columns.read_amount(cells[self._amount_column])
+
+    def _get_season(self, year: int) -> ListedSeason:
+        if year not in self._seasons:
+            lines = self._lines
+            if year != self._period.year:  # what the list changes on a record is for its own season
+                lines = {ref: line for ref, line in lines.items() if (ref, year) not in self._ledger.dues}
+            terms = load_season_terms(self._session, self._today, year)
+            self._seasons[year] = ListedSeason(self._session, terms, lines, self._new_prices)
+        return self._seasons[year]
 
     def compare(
-        self, lines: Iterable[ListedMember], new_rates: Sequence[RateAnswer], *, was_imported: bool
+        self, iter_lines: Callable[[], Iterable[ListedMember]], new_prices: NewPrices
     ) -> Iterator[tuple[int, LinePaymentsPreview]]:
         """Yield the position and the preview of each line that tells of dues."""
-        if not self._columns.groups:
+        if not (self._years or self._columns.groups):
             return
-        self._was_imported = was_imported
-        self._new_prices = {rate.name: rate.amount or ZERO for rate in new_rates}
-        used_columns: dict[int, list[int]] = {}
+        self._new_prices = new_prices
+        amounts = self._read_lines(iter_lines())
+        if not self._lines:
+            return
+        year = self._period.year
+        own_amounts = {ref: amounts[ref] for ref in amounts if not self._has_joint_amount(self._lines[ref])}
+        enrolments = ListedEnrolments(self._get_season(year), own_amounts, self._answers)
+        self._enrolments = enrolments
+        if self._columns.groups:
+            self._compare_payments(line for line in iter_lines() if line.may_have_paid)
+        if self._source.records_payments is False:
+            self._warnings.clear()
+            self._left_out.clear()
+        if not self._source.records_payments:
+            for found in (self._accounts, self._exemptions, self._payments, self._used_columns):
+                found.clear()
+        is_named = self._answers.year is not None and self._source.may_set_amounts
+        payer_refs = [ref for account in self._accounts.values() if account.year == year for ref in account.refs]
+        enrolments.choose_members(self._lines if is_named else amounts, payer_refs)
+        for position, difference in enrolments.describe().items():
+            self._payments[position].insert(0, difference)
+        hashes: dict[int, tuple[str, ...]] = {}
+        if self._amount_column is not None:
+            for ref in amounts.keys() & enrolments.accepted_refs:
+                hashes[self._lines[ref].position] = tuple(hash_imported_value("due", year, due) for due in amounts[ref])
+            for ref in own_amounts.keys() & (enrolments.accepted_refs | enrolments.kept_refs):
+                self._used_columns[self._lines[ref].position].append(self._amount_column)
+        for position in sorted({*self._used_columns, *self._payments, *self._warnings, *enrolments.warnings}):
+            preview = LinePaymentsPreview(
+                columns=tuple(self._used_columns[position]),
+                payments=tuple(self._payments[position]),
+                warnings=(*enrolments.warnings[position], *self._warnings[position]),
+                hashes=hashes.get(position, ()),
+            )
+            yield position, preview
+
+    def _read_lines(self, lines: Iterable[ListedMember]) -> dict[int, list[Decimal]]:
+        """Keep the first line of each member whose due the list may affect, and return the amounts due by reference."""
+        amounts: dict[int, list[Decimal]] = {}
+        is_about_dues = self._columns.groups or self._amount_column is not None or self._answers.year is not None
+        for line in lines:
+            has_new_rate = line.ref > 0 and "category" in line.values
+            if is_about_dues or has_new_rate or line.discount or line.activities is not None or line.new_household:
+                self._lines.setdefault(line.ref, line._replace(cells=()))
+            if self._amount_column is None or not self._source.may_set_amounts:
+                continue
+            amount = self.read_price(line.cells)
+            if amount is not None and self._is_for_season(line, amount):
+                amounts.setdefault(line.ref, []).append(amount)
+            elif amount is not None and self._is_club:
+                self._used_columns[line.position].append(self._amount_column)
+        return amounts
+
+    def _is_for_season(self, line: ListedMember, amount: Decimal) -> bool:
+        """Return whether a line's amount due is for the list's season, rather than for another that it tells of."""
+        year = self._period.year
+        if self._was_imported and self._answers.year is None:
+            marks = (hash_imported_value("due", other, amount) for other in self._years if other != year)
+            if any(mark in line.imported_hashes for mark in marks):
+                return False
+        entries = list(self._columns.parse_line(line.cells, self._answers.values))
+        if len(self._columns.groups) > 1 or not entries:
+            return True
+        is_beside = entries[0].year == year or self._amount_column not in self.columns
+        return is_beside and not self._find_other_season(line, entries[0])
+
+    def _has_joint_amount(self, line: ListedMember) -> bool:
+        """Return whether one amount stands for the two dues of a couple, so that it is neither's."""
+        return bool(line.couple) and len(line.rate_sharers) == 1 and self._amount_column not in line.own_columns
+
+    def _parse_payments(self, member: ListedMember) -> Iterator[ParsedDuesEntry]:
+        cells = list(member.cells)
+        due = self._get_season(self._period.year).dues.get(member.ref)
+        if due is not None and due.is_listed_in_full and self._amount_column is not None:
+            # « Payé : oui » beside a price and a discount means that the discounted amount was paid.
+            cells[self._amount_column] = str(due.total)
+        return self._columns.parse_line(cells, self._answers.values)
+
+    def _find_other_season(self, member: ListedMember, entry: ParsedDuesEntry) -> int | None:
+        """Return the starting year of another season for which a listed payment is already recorded, or None."""
+        if not entry.is_paid or member.ref < 0 or len(self._columns.groups) > 1:
+            return None
+        paid: Mapping[int, Decimal] = {}
+        if entry.paid_on is not None:
+            days = (self._ledger.by_day.get((ref, entry.paid_on), {}) for ref in member.rate_sharers | member.couple)
+            paid = {year: amount for by_year in days for year, amount in by_year.items()}
+        elif self._was_imported:
+            paid = {year: self._ledger.sum_imported(member.rate_sharers | member.couple, year) for year in self._years}
+        if paid.get(entry.year):
+            return None
+        return next((year for year in self._years if paid.get(year) and paid[year] >= (entry.amount or ZERO)), None)
+
+    def _leave_out(self, member: ListedMember, warning: str) -> None:
+        self._left_out.add(member.position)
+        self._warnings[member.position].append(warning)
+
+    def _compare_payments(self, lines: Iterable[ListedMember]) -> None:
         skipped_columns: set[int] = set()
         has_paid = False
+        has_entries = False
         for member in lines:
-            for entry in self._columns.parse_line(member.cells, self._answers):
-                if self._can_take(member, entry.year):
+            for entry in self._parse_payments(member):
+                if other_year := self._find_other_season(member, entry):
+                    has_paid = True
+                    self._used_columns[member.position] += entry.columns
+                    self._warnings[member.position].append(
+                        _("This payment is already recorded for {season}.", season=self._years[other_year].label)
+                    )
+                elif self._can_take(member, entry.year):
+                    has_entries = True
                     has_paid |= entry.is_paid or entry.is_exempt
                     for column in entry.unknown_columns:
                         self._unknown_cells[column].append(member.cells[column])
                     self._warnings[member.position] += self._list_cell_warnings(member, entry)
-                    columns = used_columns.setdefault(member.position, [])
                     if self._add_claim(member, entry) if entry.is_paid else self._add_exemption(member, entry):
-                        columns += entry.columns
-                elif entry.is_paid and not entry.year:
-                    skipped_columns.update(entry.columns)
+                        self._used_columns[member.position] += entry.columns
+                elif entry.is_paid and entry.year:
+                    warning = _(
+                        "This payment is not imported, because the member cannot be enrolled for {season}.",
+                        season=self._years[entry.year].label,
+                    )
+                    self._leave_out(member, warning)
+                elif entry.is_paid:
+                    skipped_columns.update(entry.columns or self._columns.telling)
+                    if len(self._columns.groups) == 1 and self._years:  # not an earlier year's column, kept as history
+                        self._left_out.add(member.position)
         for account in self._accounts.values():
             self._preview_account(account)
+        if self._known_count and not self._was_imported:
+            note = ngettext(
+                "{count} payment of this list is already recorded. It is not imported again.",
+                "{count} payments of this list are already recorded. They are not imported again.",
+                self._known_count,
+            )
+            self.notes.append(note)
         if titles := self._format_titles(skipped_columns):
             self.notes.append(
                 _(
@@ -224,12 +390,9 @@ class DuesPaymentImporter:
                     columns=titles,
                 )
             )
-        if used_columns and not has_paid:
+        if has_entries and not has_paid:
             note = _("No payment was found in {columns}. The text is copied to the records.")
             self.notes.append(note.format(columns=self._format_titles(range(len(self._headers)))))
-        for position, columns in used_columns.items():
-            payments, warnings = tuple(self._payments[position]), tuple(self._warnings[position])
-            yield position, LinePaymentsPreview(columns=tuple(columns), payments=payments, warnings=warnings)
 
     def _can_take(self, member: ListedMember, year: int) -> bool:
         """Return whether a member's dues for a year exist or can be created. Other payments stay as text."""
@@ -239,34 +402,34 @@ class DuesPaymentImporter:
             return False
         if member.ref < 0 or campaign is None or (self._is_club and year == self._period.year):
             return True
-        if year not in self._to_call:
-            plan = self._plan_calls(self._session, year)
-            self._to_call[year] = frozenset(id_ for due in plan.dues for id_ in due.party_ids)
-        return member.ref in self._to_call[year]
+        return self._find_price(member, year)[0] is not None
 
     def _add_claim(self, member: ListedMember, entry: ParsedDuesEntry) -> bool:
         """File a payment under those whose dues it pays, and return whether its cells are thereby used up."""
         price, problem = self._find_price(member, entry.year)
         if price is None and (member.ref, entry.year) not in self._ledger.dues:
             if not self._is_club or entry.amount is None:
-                self._warnings[member.position].append(
+                self._leave_out(
+                    member,
                     _(
                         "The {year} payment will only be mentioned on the record. {reason}",
                         year=self._years[entry.year].label,
-                        reason=_("This person’s rate has no amount.") if self._is_club else problem,
-                    )
+                        reason=problem,
+                    ),
                 )
+            elif member.ref not in self._get_season(entry.year).dues:
+                self._warnings[member.position].append(problem)
             if self._is_club and entry.amount is None:
                 return False
         is_household = len(member.rate_sharers) > 1
         is_joint = bool(member.couple and entry.amount and member.own_columns.isdisjoint(entry.columns))
         refs = member.rate_sharers if is_household else member.couple if is_joint else frozenset((member.ref,))
-        account = self._accounts.setdefault((entry.year, refs), _Account(entry.year, refs, is_household, price))
-        if is_joint and any(claim.member.couple == member.couple for claim in account.claims):
-            # Both people of a split line carry its one amount.
-            if not is_household:
-                account.price = None if price is None or account.price is None else account.price + price
-        else:
+        account = self._accounts.setdefault((entry.year, refs), _Account(entry.year, refs, is_household))
+        totals = [due.total for due in self._get_season(entry.year).list_dues(refs) if due.total is not None]
+        if totals:
+            account.price = _sum_amounts(totals, is_household=is_household)
+        # Both people of a split line carry its one amount.
+        if not (is_joint and any(claim.member.couple == member.couple for claim in account.claims)):
             account.claims.append(_Claim(member, entry))
         return True
 
@@ -291,42 +454,11 @@ class DuesPaymentImporter:
         ]
 
     def _find_price(self, member: ListedMember, year: int) -> tuple[Decimal | None, str]:
-        """Return what the scale asks of a member, or None and the reason."""
-        name = member.values.get("category") or self._stored_categories.get(member.ref, "")
-        if name in self._new_prices:
-            return self._new_prices[name], ""
-        scale_id = self._campaigns[year].scale_id if year in self._campaigns else self._scale.id if self._scale else 0
-        if scale_id not in self._scale_lines:
-            lines = load_scale_lines(self._session, scale_id).get(scale_id, ())
-            self._scale_lines[scale_id] = group_lines_by_category(lines)
-        category_id, category = self._find_category(name)
-        try:
-            lines = self._scale_lines[scale_id].get(category_id, ())
-            return find_scale_line(lines, member.values.get("headcount"), category).amount, ""
-        except UserError as problem:
-            if (due := self._uncalled_amounts.get((member.ref, year))) is not None:
-                return due, ""
-            return None, str(problem)
-
-    @cached_property
-    def _uncalled_amounts(self) -> dict[tuple[int, int], Decimal]:
-        """Return what existing members who have no due yet would owe, by (party id, year)."""
-        plans = {year: self._plan_calls(self._session, year) for year, row in self._campaigns.items() if row.is_open}
-        if self._period.year not in self._campaigns:
-            plans[self._period.year] = self._plan_calls(self._session, self._period.year)
-        return {(due.party_id, year): due.owed for year, plan in plans.items() for due in plan.dues}
-
-    @cached_property
-    def _stored_categories(self) -> dict[int, str]:
-        query = select_current_memberships(Membership.party_id, Category.name)
-        return dict(self._session.execute(query.join(Category, Category.id == Membership.category_id)).all())
-
-    @cached_property
-    def _find_category(self) -> Callable[[str], tuple[int, str]]:
-        return build_category_finder(self._session)
-
-    def _plan_calls(self, session: Session, year: int) -> EnrolmentPlan:
-        return queries.plan_enrolments(session, load_season_terms(session, self._today, year))
+        """Return what a member will be asked, or None and the reason."""
+        due = self._get_season(year).dues.get(member.ref)
+        if due is None:
+            return None, _("This member cannot be enrolled for {season}.", season=self._years[year].label)
+        return due.total, _("This person’s rate has no amount.") if self._is_club else due.problem
 
     def _list_cell_warnings(self, member: ListedMember, entry: ParsedDuesEntry) -> list[str]:
         """Return warnings about a cell that was not understood, or that disagrees with a recorded payment."""
@@ -348,7 +480,9 @@ class DuesPaymentImporter:
         ledger, year = self._ledger, account.year
         label = pgettext("column", "Dues {year}", year=self._years[year].label)
         dues = ledger.list_dues(account.refs, year)
-        owed = _sum_dues(dues, is_household=account.is_household) if dues else account.price
+        if dues and account.price is None:
+            account.price = _sum_amounts([due.amount for due in dues], is_household=account.is_household)
+        owed = account.price
         listed, account.claims = account.claims, _drop_repeated_claims(account, owed)
         for claim in listed:
             is_dropped = all(claim.member.ref != kept.member.ref for kept in account.claims)
@@ -365,6 +499,8 @@ class DuesPaymentImporter:
                 self._payments[claim.member.position].append(self._describe_payment(label, claim.entry, amount, dues))
             elif dues and (warning := self._explain_skipped_payment(label, account, claim, dues[0])):
                 self._warnings[claim.member.position].append(warning)
+            else:
+                self._known_count += 1
         new_total = sum((amount for _claim, amount in amounts), ZERO)
         balance = max((owed or ZERO) - sum(due.received for due in dues), ZERO)
         if owed is not None and new_total > balance:
@@ -390,9 +526,7 @@ class DuesPaymentImporter:
         if claims[0].entry.amount is None:  # « oui »: whatever is left to pay
             if self._was_imported and ledger.sum_imported(party_ids, account.year):
                 return [(claims[0], ZERO)]
-            if dues := ledger.list_dues(party_ids, account.year):
-                owed = _sum_dues(dues, is_household=account.is_household)
-                return [(claims[0], max(owed - max(recorded, sum(due.ever for due in dues)), ZERO))]
+            recorded = max(recorded, sum((due.ever for due in ledger.list_dues(party_ids, account.year)), ZERO))
             return [(claims[0], max((account.price or ZERO) - recorded, ZERO))]
         amounts: list[tuple[_Claim, Decimal]] = []
         for claim in claims:
@@ -414,10 +548,16 @@ class DuesPaymentImporter:
 
     def _explain_skipped_payment(self, label: str, account: _Account, claim: _Claim, due: Any) -> str:
         """Return a warning about a listed payment that adds nothing, or an empty text if it is a plain duplicate."""
-        party_id, entry = claim.member.ref, claim.entry
+        party_id = claim.member.ref
+        entry = claim.entry
         if due.received < min(due.amount, due.ever, entry.amount or due.amount):
             return _("{label}: this payment was already cancelled. It is not imported.", label=label)
-        is_other_day = entry.paid_on and (party_id, entry.paid_on) not in self._ledger.payment_dates
+        is_other_day = entry.paid_on and not any(
+            (ref, entry.paid_on) in self._ledger.payment_dates or (ref, entry.paid_on) in self._ledger.by_day
+            for ref in account.refs
+        )
+        if is_other_day:
+            self._left_out.add(claim.member.position)
         if entry.paid_on and is_other_day and due.received < due.amount:
             return _(
                 "{label}: this amount is already recorded on a date other than {day}. If it is a second payment, "
@@ -437,6 +577,13 @@ class DuesPaymentImporter:
                 "{label}: already paid, so this payment is not imported. The same amount is owed for {years}.",
                 label=label,
                 years=format_list(owed_years),
+            )
+        if entry.paid_on and is_other_day:
+            return _(
+                "{label}: already paid, so the payment of {day} is not imported. If it is a renewal, import the list "
+                "for the next season.",
+                label=label,
+                day=format_short_date(entry.paid_on),
             )
         return ""
 
@@ -470,21 +617,68 @@ class DuesPaymentImporter:
             columns=self.columns,
         )
 
+    def summarize_season(self) -> ListedSeasonSummary:
+        """Sum up what the list does to its season's dues, with the questions that this raises."""
+        if not self._years and find_open_next_season(self._session, self._today) is None:
+            return ListedSeasonSummary()
+        summary = ListedSeasonSummary(
+            label=self._period.label,
+            choices=self._list_season_choices(),
+            amount_column=self._amount_column,
+            left_out_count=len(self._left_out),
+        )
+        if self._enrolments is None:
+            return summary
+        return replace(
+            summary,
+            total=format_money(self._enrolments.total, self._currency),
+            lowered_count=self._enrolments.lowered_count,
+            protected_changes=tuple(self._enrolments.protected_changes),
+        )
+
+    def _list_season_choices(self) -> dict[int, str]:
+        """Return by starting year the labels of this season and the next, if the next is open or near; else nothing."""
+        following = load_season(self._session, self._running.year + 1)
+        # Where dues are called, a list without dues has nothing to do with a season that is not prepared yet.
+        may_enrol = self._is_club or self._columns.groups or self._amount_column is not None
+        is_near = may_enrol and following.starts_on <= add_months(self._today, _RENEWAL_MONTHS)
+        if is_near or find_open_next_season(self._session, self._today):
+            return {season.year: season.label for season in (self._running, following)}
+        return {}
+
     def _is_estimated(self, claim: _Claim) -> bool:
-        """Return whether a due that does not exist yet may differ from the scale's price."""
+        """Return whether a due that does not exist yet may get a reduction that the preview cannot know."""
         year = claim.entry.year
         terms = self._campaigns.get(year) or self._scale
         if terms is None or (claim.member.ref, year) in self._ledger.dues:
             return False
-        return terms.prorata is not Prorata.NONE or self._has_reductions
+        return claim.member.ref < 0 and self._has_reductions
 
     @cached_property
     def _has_reductions(self) -> bool:
         return any(rule.is_applied for rules in load_scale_reductions(self._session).values() for rule in rules)
 
+    def add_prices(self, unit: WriteUnit) -> None:
+        """Add the list's new rates and activities to those of its season. Raises ``UserError`` if that is over."""
+        if not any(self._new_prices):
+            return
+        season = load_season_to_price(unit, self._period.year)
+        rates = [
+            Rate(name=rate.name, amount=rate.amount or ZERO, is_per_household=rate.is_per_household)
+            for rate in self._new_prices.rates
+        ]
+        activities = [PricedActivity(name=new.name, amount=new.amount or ZERO) for new in self._new_prices.activities]
+        with following_prices(unit):
+            if rates:
+                write_rates(unit, [*load_rates(unit.session, season.starts_on), *rates], season)
+            if activities:
+                write_activities(unit, [*load_activities(unit.session, season.year), *activities], season.year)
+
     def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
-        """Record the payments, and return why some lines could not be recorded, by position."""
-        reasons = self._create_missing_dues(unit, new_ids, paid_on)
+        """Enrol, record the payments, and return why some lines could not be recorded, by position."""
+        reasons = self._enrol(unit, new_ids, paid_on)
+        if not (self._accounts or self._exemptions):
+            return {}
         ledger = _Ledger(unit.session, self._years)
         balances = {due.id: max(due.amount - due.received, ZERO) for due in ledger.dues.values()}
         unrecorded: dict[int, str] = {}
@@ -501,7 +695,9 @@ class DuesPaymentImporter:
                 unrecorded[member.position] = str(error)
         for account in self._accounts.values():
             party_ids = [new_ids.get(ref, ref) for ref in sorted(account.refs)]
-            if not self._is_club and not ledger.list_dues(party_ids, account.year):
+            if dues := ledger.list_dues(party_ids, account.year):
+                account.price = _sum_amounts([due.amount for due in dues], is_household=account.is_household)
+            elif not self._is_club:
                 unrecorded |= {claim.member.position: reasons.get(party_ids[0], "") for claim in account.claims}
                 continue
             merged: dict[object, tuple[_Claim, Decimal]] = {}
@@ -539,9 +735,28 @@ class DuesPaymentImporter:
             self.notes.append(_("{amount} more than was due is kept as a credit.", amount=amount_text))
         return unrecorded
 
-    def _create_missing_dues(self, unit: WriteUnit, new_ids: Mapping[int, int], paid_on: date) -> dict[int, str]:
-        """Create the dues of members who paid without a call; return why some cannot be, by party id."""
-        follow_record_changes(unit, approve=keep_protected)
+    def _enrol(self, unit: WriteUnit, new_ids: Mapping[int, int], paid_on: date) -> dict[int, str]:
+        """Create and correct the dues; return why some payers get none, by party id."""
+        year = self._period.year
+        enrolments = self._enrolments
+        if enrolments is not None:
+            # The approved changes come first, so that following the records does not announce them as refused.
+            enrolments.save_changes(unit, new_ids)
+        follow_record_changes(unit, year=year, approve=keep_protected)
+        if enrolments is None:
+            return {}
+        terms = load_season_terms(unit.session, self._today, year)
+        if enrolments.unannounced_refs:
+            enrol(unit, terms, enrolments.unannounced_refs, is_announced=False)
+        reasons = self._enrol_payers(unit, new_ids, paid_on)
+        if enrolments.renewed_refs:
+            enrol(unit, terms, {new_ids.get(ref, ref) for ref in enrolments.renewed_refs})
+        enrolments.save_changes(unit, new_ids)
+        enrolments.save_discounts(unit, new_ids)
+        follow_record_changes(unit, year=year, approve=keep_protected)
+        return reasons
+
+    def _enrol_payers(self, unit: WriteUnit, new_ids: Mapping[int, int], paid_on: date) -> dict[int, str]:
         reasons: dict[int, str] = {}
         listed = [
             *self._accounts.values(),
@@ -559,18 +774,8 @@ class DuesPaymentImporter:
         return reasons
 
 
-def add_imported_rates(unit: WriteUnit, answers: Sequence[RateAnswer], today: date) -> None:
-    """Add the new rates of an imported list to this year's."""
-    added = (
-        Rate(name=rate.name, amount=rate.amount or ZERO, is_per_household=rate.is_per_household) for rate in answers
-    )
-    with following_prices(unit):
-        write_rates(unit, [*load_rates(unit.session, today), *added], load_period(unit.session, today))
-
-
-def _sum_dues(dues: Sequence[Any], *, is_household: bool) -> Decimal:
+def _sum_amounts(amounts: Sequence[Decimal], *, is_household: bool) -> Decimal:
     """Return the amount of an account's dues. A household that is not grouped yet has several, but owes one."""
-    amounts: list[Decimal] = [due.amount for due in dues]
     return max(amounts) if is_household else sum(amounts, ZERO)
 
 

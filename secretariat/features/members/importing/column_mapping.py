@@ -16,6 +16,7 @@ from secretariat.features.members.importing.club_columns import (
     COMPANY_KEYS,
     ColumnRole,
     build_rate_key,
+    detect_option_role,
 )
 from secretariat.features.members.importing.enum_parsing import are_dues_statuses
 from secretariat.features.members.importing.importable_fields import (
@@ -64,7 +65,7 @@ class MemberColumnMapping:
     own: Dictionary[int, str] = field(default_factory=dict)
     """Custom field filled by an otherwise unmapped column, by position. It is created if necessary."""
     roles: Dictionary[int, ColumnRole] = field(default_factory=dict)
-    """Use of the otherwise unmapped columns that hold a payment or a guardian, by position."""
+    """Use of the otherwise unmapped columns that hold dues, a household or a guardian, by position."""
     unsure: frozenset[int] = field(default=frozenset(), compare=False)
     """Positions of the columns whose detected field should be checked."""
 
@@ -112,6 +113,12 @@ def detect_column_mapping(
     rate_keys, custom_names = set(map(build_rate_key, rate_names)), set(map(normalize_header, custom_titles))
     names = [normalize_header(title) for title in _build_extra_titles(table.headers)]
     exported = _find_exported_columns(table)
+    option_roles = {}
+    for index, header in enumerate(table.headers):
+        cells = (row.cells[index] for row in table.rows)
+        if index not in exported and (role := detect_option_role(header, cells, member_kind)):
+            option_roles[index] = role
+    exported |= dict.fromkeys(option_roles, KEPT_AS_EXTRA)
 
     def refine(columns: list[ImportColumn]) -> None:
         for column, name in zip(columns, names, strict=True):
@@ -139,7 +146,7 @@ def detect_column_mapping(
             )
             keys[index] = "" if is_skipped else KEPT_AS_EXTRA
     unsure = frozenset(index for index, match in enumerate(matches) if not match.is_sure and match.key == keys[index])
-    return MemberColumnMapping(keys=tuple(keys), roles=roles, unsure=unsure)
+    return MemberColumnMapping(keys=tuple(keys), roles=roles | option_roles, unsure=unsure)
 
 
 def _find_exported_columns(table: ParsedTable) -> dict[int, str]:

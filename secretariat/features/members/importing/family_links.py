@@ -157,11 +157,11 @@ class FamilyLinks:
             namesakes = [person for person in namesakes if person.street == child.street or person.email in emails]
         return namesakes[0].ref if namesakes else None
 
-    def propose_households(self, couples: Sequence[tuple[int, int]]) -> None:
-        """Fill ``proposals`` and plan the accepted ones. ``couples`` are the two people of each line just split."""
-        for couple in couples:
-            self._accepted.join(couple)
-            self._probable.join(couple)
+    def propose_households(self, stated: Iterable[Sequence[int]]) -> None:
+        """Fill ``proposals`` and plan the accepted ones. ``stated`` are the households that the list gives."""
+        for household in stated:
+            self._accepted.join(household)
+            self._probable.join(household)
         for refs in iter_probable_households([self._persons[ref] for ref in self._member_refs]):
             self._probable.join(refs)
         for group in self._probable.list_groups():
@@ -212,10 +212,15 @@ class FamilyLinks:
             (ref, *(other for other in housemates if rate and self._persons[other].household_rate == rate))
         )
 
+    def get_new_household(self, ref: int) -> frozenset[int]:
+        """Return the persons of a person's household if the import changes it; else an empty set."""
+        group = self._accepted.get(ref)
+        return frozenset() if group == self._existing.get(ref) else group
+
     def describe(self, ref: int) -> list[Difference]:
         """Return the changes to a person's household and guardian, for the preview."""
         differences = []
-        if (group := self._accepted.get(ref)) != self._existing.get(ref):
+        if group := self.get_new_household(ref):
             after = self._format_names(group - {ref})
             before = self._format_names(self._existing.get(ref) - {ref})
             differences.append(Difference(label=_("Household"), before=before, after=after))

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 from functools import cache, partial
 from typing import Any
 
@@ -24,11 +25,12 @@ from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
 from secretariat.features.members.hookspecs import (
-    ADD_RATES,
     LISTED_PAYMENTS,
     LinePaymentsPreview,
+    ListedDuesSource,
     ListedMember,
     ListedPayments,
+    NewPrices,
 )
 from secretariat.features.members.importing.absent_and_deleted_members import (
     flag_deleted_members,
@@ -44,13 +46,14 @@ from secretariat.features.members.importing.apply_import import (
     insert_imported_members,
     link_to_parent_groups,
 )
-from secretariat.features.members.importing.club_columns import ColumnRole
+from secretariat.features.members.importing.club_columns import GUARDIAN_ROLES, ColumnRole
 from secretariat.features.members.importing.column_mapping import (
     describe_mapping,
     get_column_title,
     list_skipped_columns,
 )
 from secretariat.features.members.importing.deciding_columns import DecidingColumns
+from secretariat.features.members.importing.dues_options import ListedOptions, is_blank
 from secretariat.features.members.importing.duplicate_detection import match_drafts
 from secretariat.features.members.importing.enum_parsing import is_unpaid_section
 from secretariat.features.members.importing.exact_matching import (
@@ -79,7 +82,13 @@ from secretariat.features.members.importing.member_comparison import (
 from secretariat.features.members.importing.new_custom_fields import guess_custom_fields
 from secretariat.features.members.importing.newsletter_answers import NEWSLETTER_KEY, StoredNewsletterConsents
 from secretariat.features.members.importing.opt_out_list import match_opt_out_lines
-from secretariat.features.members.importing.rate_matching import RateMatcher, find_rate_by_price
+from secretariat.features.members.importing.rate_matching import (
+    ACTIVITY_NAMES_KEY,
+    RATE_NAMES_KEY,
+    RateMatcher,
+    find_rate_by_price,
+    load_rate_names,
+)
 from secretariat.features.members.importing.repeated_lines import (
     MemberImportMatches,
     SuspectedDuplicate,
@@ -98,6 +107,7 @@ from secretariat.features.members.importing.rows import (
     LazyLines,
     LineStatus,
     ListedPaymentsSummary,
+    ListedSeasonSummary,
     MemberImportAction,
 )
 from secretariat.features.members.importing.wrong_file_detection import (
@@ -106,8 +116,9 @@ from secretariat.features.members.importing.wrong_file_detection import (
     drop_line_numbers,
     format_side_list_warning,
 )
-from secretariat.features.members.models import Party
+from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
+from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.custom_fields import load_extra_fields
 from secretariat.features.members.queries.former_identities import load_former_identities
 from secretariat.features.members.rules import PartyKind, State
@@ -193,17 +204,23 @@ class MemberImporter:
             for index, first in self._matches.repeated.items()
             if self._resolve_action(index, self._matches.doubts[index]) is not MemberImportAction.CREATE
         }
-        self._dues = self._open_payments(unit.session)
+        self._dues = self._open_payments(unit.session, may_set_amounts=command.may_set_amounts)
         self._payment_cells: dict[int, dict[str, str]] = {}  # the cells that became payments, by their titles
         # Each person is referred to by party id or, if new, by a negative number.
         self._refs = self._members | {index: -1 - index for index in self._created}
         for index, first in self._repeats.items():
             self._fill_rate(self._drafts[first], self._drafts[index])
-        self.rates = RateMatcher(unit.session, self._answers.rates)
+        self.rates = RateMatcher(unit.session, load_rate_names(unit.session), self._answers.rates, RATE_NAMES_KEY)
+        activity_names = self._dues.activity_names if self._dues else ()
+        self.activities = RateMatcher(unit.session, activity_names, self._answers.activities, ACTIVITY_NAMES_KEY)
+        self._last_hashes = load_imported_hashes(unit.session) if self._members else {}
+        self._options = ListedOptions(unit.session, self.activities, self._last_hashes)
+        self._read_options()
         default_rate = build_category_finder(unit.session)("")[1]
         self._resolve_rates(default_rate)
         self._links = self._plan_links(unit.session, default_rate)
-        self._settled = self._compare_dues()
+        self._settled: dict[int, LinePaymentsPreview] = {}
+        self._compare_dues(unit)
         for index, first in self._repeats.items():
             with self._drafts[first].edit_values():
                 merge_repeated_draft(self._drafts[first], self._drafts[index].with_all_values())
@@ -213,7 +230,7 @@ class MemberImporter:
         )
         # new values of changed members, without the large ones
         self._changed: dict[int, dict[str, Any]] = {}
-        for index, change in self._iter_updates(unit):
+        for index, change in self._iter_updates(unit, self._members):
             if change.differences or change.warnings:
                 self._changes[index] = change
             if change.differences:
@@ -312,6 +329,55 @@ class MemberImporter:
         if rate := repeat.values.pop("category", ""):
             first.values.setdefault("category", rate)
 
+    def _take_cells(self, role: ColumnRole) -> Iterator[tuple[int, int, str]]:
+        """Yield (index of the member's first draft, column, cell) for a role's filled cells, and use them up."""
+        for position in [position for position, other in self._mapping.roles.items() if other is role]:
+            for index, draft in enumerate(self._drafts):
+                with draft.edit_values():
+                    self._pop_extra(draft, position)
+                first = self._repeats.get(index, index)
+                if first in self._refs and (cell := self._get_cells(index)[position]):
+                    yield first, position, cell
+
+    def _read_options(self) -> None:
+        """Read the columns of activities and discounts."""
+        activities: dict[int, list[str]] = defaultdict(list)
+        for index, _position, cell in self._take_cells(ColumnRole.ACTIVITIES):
+            activities[self._refs[index]].append(cell)
+        for ref, cells in activities.items():
+            self._options.read_activities(ref, cells)
+        for index, position, cell in self._take_cells(ColumnRole.DISCOUNT):
+            title = get_column_title(self._source.table, position)
+            try:
+                self._options.read_discount(self._refs[index], cell, title)
+            except UserError as error:
+                draft = self._drafts[index]
+                draft.add_warning(
+                    _("{field}: {reason} The value is copied to the notes.", field=title, reason=str(error))
+                )
+                with draft.edit_values():
+                    draft.add_note(title, cell)
+
+    def _read_households(self) -> Iterator[list[int]]:
+        """Yield the references of the persons who have the same cell under « Foyer », unless all had it last time."""
+        households: dict[str, list[int]] = defaultdict(list)
+        for index, _position, cell in self._take_cells(ColumnRole.HOUSEHOLD):
+            if self._drafts[index].kind is PartyKind.PERSON and not is_blank(cell):
+                households[normalize(cell)].append(self._refs[index])
+        for name, refs in households.items():
+            are_new = [self._options.remember(ref, "household", name) for ref in refs]
+            if any(are_new):
+                yield refs
+
+    def _read_rate_price(self, index: int) -> Decimal | None:
+        """Return the amount that a line asks, unless activities or a discount keep it from being that of its rate."""
+        ref = self._refs[index]
+        if not (self._dues and self._has_only_persons):
+            return None
+        if self._options.activities.get(ref) or ref in self._options.discounted_refs:
+            return None
+        return self._dues.read_price(self._get_cells(index))
+
     def _resolve_rates(self, default_rate: str) -> None:
         """Give each line the name of its rate, and note how many new members get the first rate for want of one."""
         if not self._has_only_persons and "category" not in self._mapping.keys:
@@ -319,13 +385,13 @@ class MemberImporter:
         defaulted_count = 0
         for index, ref in sorted(self._refs.items()):
             values = self._drafts[index].values
+            price = self._read_rate_price(index)
             if not values.get("category") and ref < 0 and self._has_only_persons and self._dues:
-                price = self._dues.read_price(self._get_cells(index))
                 values["category"] = find_rate_by_price(self._dues.rate_amounts, price)
             if not values.get("category"):
                 defaulted_count += ref < 0
             elif self._drafts[index].kind is PartyKind.PERSON:
-                values["category"] = self.rates.resolve(values["category"], asks=self._has_only_persons)
+                values["category"] = self.rates.resolve(values["category"], asks=self._has_only_persons, price=price)
         if defaulted_count and self._has_only_persons and len(self.rates.names) > 1:
             self._file_warnings.append(
                 ngettext(
@@ -343,7 +409,7 @@ class MemberImporter:
             return None
         drafts = {ref: self._drafts[index] for ref, index in indexes.items()}
         links = FamilyLinks(session, drafts, default_rate, self._answers, self._today)
-        roles = {position: role for position, role in self._mapping.roles.items() if role is not ColumnRole.PAYMENT}
+        roles = {position: role for position, role in self._mapping.roles.items() if role in GUARDIAN_ROLES}
         for index, draft in enumerate(self._drafts) if roles else ():
             cells = self._get_cells(index)
             filled = {position: cells[position] for position in roles if cells[position]}
@@ -364,7 +430,7 @@ class MemberImporter:
             if self._drafts[index].line in split_lines
             if (couple := self._get_couple(index))
         ]
-        links.propose_households(couples)
+        links.propose_households([*couples, *self._read_households()])
         return links
 
     def _get_couple(self, index: int) -> tuple[int, int] | None:
@@ -376,7 +442,11 @@ class MemberImporter:
         return None
 
     def _describe_links(self, index: int) -> list[Difference]:
-        return self._links.describe(self._refs[index]) if self._links and index in self._refs else []
+        """Return the changes to a member's household, guardian, activities and discount."""
+        if index not in self._refs:
+            return []
+        links = self._links.describe(self._refs[index]) if self._links else []
+        return [*links, *self._options.describe(self._refs[index])]
 
     def _plan_custom_fields(self) -> dict[str, ExtraKind]:
         """Return the type of each custom field to create, by name, and convert the imported values to it."""
@@ -463,10 +533,10 @@ class MemberImporter:
                     _("The number {number} is already in use. The member will get another number.", number=number)
                 )
 
-    def _open_payments(self, session: Session) -> ListedPayments | None:
-        """Return the reader of the payments, which are in the columns that fill no field; None without any."""
+    def _open_payments(self, session: Session, *, may_set_amounts: bool) -> ListedPayments | None:
+        """Return the reader of the dues, which are in the columns that fill no field; None for a list of refusals."""
         table, roles = self._source.table, self._mapping.roles
-        if KEPT_AS_EXTRA not in self._mapping.keys or self._is_opt_out:
+        if self._is_opt_out:
             return None
         if ColumnRole.PAYMENT in roles.values():  # the user chose a column whose header is not understood
             headers = [
@@ -474,46 +544,83 @@ class MemberImporter:
                 for position, header in enumerate(table.headers)
             ]
             table = replace(table, headers=tuple(headers))
-        keys = ["" if position in self._mapping.own else key for position, key in enumerate(self._mapping.keys)]
-        return next(
-            (read(session, table, keys, self._today, self._answers.values) for read in LISTED_PAYMENTS.all()), None
+        taken = {*self._mapping.own, *(position for position, role in roles.items() if role is not ColumnRole.PAYMENT)}
+        source = ListedDuesSource(
+            table=table,
+            keys=["" if position in taken else key for position, key in enumerate(self._mapping.keys)],
+            today=self._today,
+            answers=self._answers,
+            amount_column=next((position for position, role in roles.items() if role is ColumnRole.AMOUNT_DUE), None),
+            records_payments=self._mapping.records_dues,
+            may_set_amounts=may_set_amounts,
+            was_imported=self._source.was_imported,
         )
+        return next((read(session, source) for read in LISTED_PAYMENTS.all()), None)
 
-    def _iter_listed_members(self) -> Iterator[ListedMember]:
+    def _load_known_values(self, unit: ReadUnit) -> dict[int, tuple[str, dict[str, Any]]]:
+        """Return by index the stored rate of each known member, and the values of her line that affect her due.
+
+        A rate or a state is given only if it will change, which it does not over a manual edit.
+        """
+        if not self._members:
+            return {}
+        query = select_current_memberships(Membership.party_id, Category.name, Membership.state)
+        rows = unit.session.execute(query.join(Category, Category.id == Membership.category_id))
+        stored = {party_id: {"category": rate, "state": state} for party_id, rate, state in rows}
+        known = {}
+        differing = {}
+        for index, party_id in self._members.items():
+            values = self._drafts[index].values
+            record = stored.get(party_id, {})
+            known[index] = (record.get("category", ""), {key: values[key] for key in ("headcount",) if key in values})
+            if any(values.get(key, value) != value for key, value in record.items()):
+                differing[index] = party_id
+        for index, change in self._iter_updates(unit, differing):
+            known[index][1].update({key: change.values[key] for key in ("category", "state") if key in change.values})
+        return known
+
+    def _iter_listed_members(self, known: Dictionary[int, tuple[str, dict[str, Any]]]) -> Iterator[ListedMember]:
         firsts = {index: index for index in self._refs}
         firsts |= {index: first for index, first in self._repeats.items() if first in firsts}
         for index, first in sorted(firsts.items()):
-            draft, ref = self._drafts[index], self._refs[first]
-            if not is_unpaid_section(draft.section):
-                yield ListedMember(
-                    position=index,
-                    cells=self._get_cells(index),
-                    ref=ref,
-                    values=self._drafts[first].values,
-                    rate_sharers=self._links.list_rate_sharers(ref) if self._links else frozenset((ref,)),
-                    couple=frozenset(self._get_couple(index) or ()),
-                    own_columns=draft.couple.own_columns if draft.couple else frozenset(),
-                )
+            draft = self._drafts[index]
+            ref = self._refs[first]
+            former_rate, values = known.get(first, ("", self._drafts[first].values))
+            yield ListedMember(
+                position=index,
+                cells=self._get_cells(index),
+                ref=ref,
+                values=values,
+                rate_sharers=self._links.list_rate_sharers(ref) if self._links else frozenset((ref,)),
+                couple=frozenset(self._get_couple(index) or ()),
+                own_columns=draft.couple.own_columns if draft.couple else frozenset(),
+                name=draft.name,
+                former_rate=former_rate,
+                activities=self._options.activities.get(ref),
+                discount=self._options.discounts.get(ref),
+                has_discount=ref in self._options.discounted_refs,
+                new_household=self._links.get_new_household(ref) if self._links else frozenset(),
+                imported_hashes=self._last_hashes.get(ref, ""),
+                may_have_paid=not is_unpaid_section(draft.section),
+            )
 
-    def _compare_dues(self) -> dict[int, LinePaymentsPreview]:
-        """Return the dues results by draft index. Cells that become payments are removed from the extra values."""
+    def _compare_dues(self, unit: ReadUnit) -> None:
+        """Fill the dues results by draft index. Cells that become dues or payments leave the extra values."""
         table = self._source.table
         if not self._dues:
-            return {}
-        lines, new_rates = self._iter_listed_members(), self.rates.list_new_rates()
-        results = dict(self._dues.compare(lines, new_rates, was_imported=self._source.was_imported))
-        for index, settled in results.items() if self._mapping.records_dues is not False else ():
-            self._drafts[index].warnings += settled.warnings
-        if not self._mapping.records_dues:
-            return {}
+            return
+        iter_lines = partial(self._iter_listed_members, self._load_known_values(unit))
+        new_prices = NewPrices(self.rates.list_new_rates(), self.activities.list_new_rates())
+        results = dict(self._dues.compare(iter_lines, new_prices))
+        self._settled = results
         for index, settled in results.items():
+            self._drafts[index].warnings += settled.warnings
             with self._drafts[index].edit_values() as values:
                 kept = values.get(KEPT_AS_EXTRA, {})
                 titles = (self._mapping.get_extra_field_name(table, position) for position in settled.columns)
                 self._payment_cells[index] = {title: kept.pop(title) for title in titles if title in kept}
-        if self._has_only_persons and self._dues.columns:
+        if self._has_only_persons and self._mapping.records_dues and self._dues.columns:
             self._move_payment_remarks_to_notes(self._dues.columns, results)
-        return results
 
     def _move_payment_remarks_to_notes(
         self, columns: Iterable[int], results: Dictionary[int, LinePaymentsPreview]
@@ -530,8 +637,10 @@ class MemberImporter:
                     if cell and position not in used and not is_plain:
                         draft.add_note(get_column_title(self._source.table, position), cell)
 
-    def _iter_updates(self, unit: ReadUnit) -> Iterator[tuple[int, MemberImportUpdate]]:
-        """Yield ``(draft index, update)`` for each matched line, loading the members in batches."""
+    def _iter_updates(
+        self, unit: ReadUnit, party_ids: Dictionary[int, int]
+    ) -> Iterator[tuple[int, MemberImportUpdate]]:
+        """Yield ``(draft index, update)`` for matched lines, given by index, loading the members in batches."""
         common_options: dict[str, Any] = {"with_roles": "contact.1.roles" in self._mapping.keys}
         common_options |= {"hands": self._manual_edits, "former": self._former}
         common_options["reaches_contacts"] = has_contact_detail_columns(self._mapping.keys)
@@ -539,8 +648,7 @@ class MemberImporter:
         payments: dict[int, list[Difference]] = defaultdict(list)
         for index, settled in self._settled.items():
             payments[self._repeats.get(index, index)] += settled.payments
-        members = list(self._members.items())
-        imported_hashes = load_imported_hashes(unit.session) if members else {}
+        members = list(party_ids.items())
         for batch in (
             dict(members[start : start + MAX_IDS_IN_QUERY]) for start in range(0, len(members), MAX_IDS_IN_QUERY)
         ):
@@ -558,14 +666,18 @@ class MemberImporter:
                 only_fills = self._only_fills and not is_right and index not in self._matches.doubts
                 only_fills = only_fills and draft.line not in self._whole_names
                 options = common_options | {"only_fills": only_fills, "is_right": is_right}
-                options["imported_hashes"] = imported_hashes.get(party_id, "")
+                options["imported_hashes"] = self._last_hashes.get(party_id, "")
                 change = compare_with_member(
                     draft, current[party_id], self._today, keeps_name=index in differently_named, **options
                 )
                 change.differences += (*self._describe_links(index), *payments.get(index, ()))
                 self._compare_newsletter(draft, change)
                 change.manual_edits, change.former = {}, None
-                change.warnings[:0] = [warning for warning in draft.warnings if not change.was_imported(warning)]
+                # A warning about money is repeated at each import.
+                repeated = self._settled[index].warnings if index in self._settled else ()
+                change.warnings[:0] = [
+                    text for text in draft.warnings if text in repeated or not change.was_imported(text)
+                ]
                 yield index, change
 
     def _compare_newsletter(self, draft: MemberImportDraft, change: MemberImportUpdate) -> None:
@@ -627,6 +739,9 @@ class MemberImporter:
             notes=tuple(notes),
             payments=self._dues.summarize() if self._dues else ListedPaymentsSummary(),
             rate_questions=self.rates.list_questions(),
+            activity_questions=self.activities.list_questions(),
+            activity_names=tuple(self.activities.names),
+            season=self._dues.summarize_season() if self._dues else ListedSeasonSummary(),
             value_questions=(*self.deciding.list_unknown_values(), *payment_questions),
             proposals=tuple(sorted(proposals, key=lambda proposal: proposal.line)),
             new_fields=tuple(self._new_fields),
@@ -724,8 +839,8 @@ class MemberImporter:
             raise UserError(N_("The date of the payments is in the future. Choose today or an earlier day."))
         for name, kind in self._new_fields.items():
             declare_custom_fields(unit, [name], kind)
-        for add_rates in ADD_RATES.all() if self.rates.list_new_rates() else ():
-            add_rates(unit, self.rates.list_new_rates(), self._today)
+        if self._dues:
+            self._dues.add_prices(unit)
         drafts = [self._drafts[index] for index in self._created]
         groups = ImportGroupIds.load_or_create(unit, self._values_to_write)
         ids = insert_imported_members(unit, drafts, groups, self._today, self._progress)
@@ -743,7 +858,7 @@ class MemberImporter:
             if answer := self._drafts[index].values.get(NEWSLETTER_KEY):
                 self._consents.record(unit, party_id, answer, self._source.file_name, self._today)
         self.imported_hashes = {
-            str(id_): marks for position, id_ in parties.items() if (marks := hash_draft_values(self._drafts[position]))
+            str(id_): marks for position, id_ in parties.items() if (marks := self._hash_line(position))
         }
         # Nothing but their place on the line tells « M. et Mme DUVAL » apart at the next import.
         for index, party_id in parties.items():
@@ -753,12 +868,18 @@ class MemberImporter:
         new_ids = {self._refs[index]: party_id for index, party_id in zip(self._created, ids, strict=True)}
         if self._links:
             self._links.write(unit, new_ids)
-        if self._settled:
+        self._options.write(unit, new_ids)
+        if self._dues:
             parties |= {position: parties[first] for position, first in self._repeats.items() if first in parties}
             self._record_dues(unit, parties, new_ids, paid_on)
 
+    def _hash_line(self, index: int) -> str:
+        amounts = self._settled[index].hashes if index in self._settled else ()
+        options = self._options.hashes.get(self._refs[index], ())
+        return " ".join((hash_draft_values(self._drafts[index]), *options, *amounts)).strip()
+
     def _record_dues(self, unit: WriteUnit, parties: dict[int, int], new_ids: dict[int, int], paid_on: date) -> None:
-        """Record the payments. Cells that cannot become one are kept on the record as written."""
+        """Enrol, and record the payments. Cells that cannot become one are kept on the record as written."""
         assert self._dues is not None
         shown_notes = set(self._dues.notes)
         unrecorded = self._dues.record(unit, new_ids, self._source.file_name, paid_on)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from decimal import Decimal
 
@@ -13,15 +13,21 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import group_key
 from secretariat.features.members.importing.club_columns import build_rate_key
-from secretariat.features.members.importing.rows import RateAnswer, RateQuestion
+from secretariat.features.members.importing.rows import ImportReport, RateAnswer, RateQuestion
 from secretariat.features.members.models import Category, ImportMapping
 
 RATE_NAMES_KEY = "rates"
 """Key under which a saved layout stores the rate that the user chose for each unknown name."""
 
+ACTIVITY_NAMES_KEY = "activities"
+
 
 class UnknownRatesError(UserError):
     """Raised when a list is imported before the user has said what its unknown rates are."""
+
+
+class UnknownActivitiesError(UserError):
+    """Raised when a list is imported before the user has said what its unknown activities are."""
 
 
 def load_rate_names(session: Session) -> list[str]:
@@ -30,19 +36,25 @@ def load_rate_names(session: Session) -> list[str]:
 
 
 class RateMatcher:
-    """Resolve rate cells. ``answers`` holds the user's answers, by the unknown name as it is written."""
+    """Resolve cells to the existing ``names`` of rates, or of activities.
 
-    def __init__(self, session: Session, answers: Mapping[str, RateAnswer]) -> None:
-        self.names = load_rate_names(session)
+    ``answers`` holds the user's answers, by the unknown name as it is written. Layouts keep them under ``saved_key``.
+    """
+
+    def __init__(
+        self, session: Session, names: Sequence[str], answers: Mapping[str, RateAnswer], saved_key: str
+    ) -> None:
+        self.names = names
         self._by_exact_key = {group_key(name): name for name in self.names}
         self._by_key = {build_rate_key(name): name for name in reversed(self.names)}
         for fields in session.scalars(select(ImportMapping.fields)):
-            for key, name in fields.get(RATE_NAMES_KEY, {}).items():
+            for key, name in fields.get(saved_key, {}).items():
                 if name in self.names:
                     self._by_key.setdefault(key, name)
         self._answers = {build_rate_key(name): answer for name, answer in answers.items()}
         self._unknown: dict[str, str] = {}
         self._counts: Counter[str] = Counter()
+        self._prices: dict[str, Counter[Decimal]] = defaultdict(Counter)
 
     def _find(self, text: str) -> str | None:
         if name := self._by_exact_key.get(group_key(text)) or self._by_key.get(build_rate_key(text)):
@@ -53,13 +65,18 @@ class RateMatcher:
         ]
         return names[0] if len(names) == 1 else None
 
-    def resolve(self, cell: str, *, asks: bool) -> str:
-        """Return the name of the rate that a cell stands for. With ``asks``, an unknown one becomes a question."""
+    def resolve(self, cell: str, *, asks: bool, price: Decimal | None = None) -> str:
+        """Return the name of the rate that a cell stands for. With ``asks``, an unknown one becomes a question.
+
+        ``price`` is the amount that the line gives for that rate alone.
+        """
         if (name := self._find(cell)) is not None or not asks:
             return name or cell
         key = build_rate_key(cell)
         written = self._unknown.setdefault(key, cell)
         self._counts[key] += 1
+        if price:
+            self._prices[key][price] += 1
         answer = self._answers.get(key)
         return written if answer is None else self._find(answer.name) or answer.name
 
@@ -69,7 +86,14 @@ class RateMatcher:
         for key, written in self._unknown.items():
             answer = self._answers.get(key)
             is_valid = answer is not None and (answer.amount is not None or self._find(answer.name) is not None)
-            questions.append(RateQuestion(name=written, count=self._counts[key], answer=answer if is_valid else None))
+            # Of two amounts that are as common, the lower one is a discount.
+            prices = self._prices[key]
+            proposed = max(sorted(prices, reverse=True), key=prices.__getitem__, default=None)
+            questions.append(
+                RateQuestion(
+                    name=written, count=self._counts[key], answer=answer if is_valid else None, proposed_amount=proposed
+                )
+            )
         return tuple(questions)
 
     def list_new_rates(self) -> list[RateAnswer]:
@@ -83,11 +107,18 @@ class RateMatcher:
         return {key: name for key, name in chosen if name}
 
 
-def check_rates_answered(questions: Sequence[RateQuestion]) -> None:
-    """Raise ``UnknownRatesError`` if an unknown rate has no answer."""
-    if names := [f"«\u00a0{question.name}\u00a0»" for question in questions if question.answer is None]:
+def check_prices_answered(report: ImportReport) -> None:
+    """Raise ``UnknownRatesError`` or ``UnknownActivitiesError`` if an unknown rate or activity has no answer."""
+    if names := _format_unanswered(report.rate_questions):
         message = N_("The list has a rate that does not exist yet: {names}. Nothing was imported.")
-        raise UnknownRatesError(message, names=", ".join(names))
+        raise UnknownRatesError(message, names=names)
+    if names := _format_unanswered(report.activity_questions):
+        message = N_("The list has an activity that does not exist yet: {names}. Nothing was imported.")
+        raise UnknownActivitiesError(message, names=names)
+
+
+def _format_unanswered(questions: Sequence[RateQuestion]) -> str:
+    return ", ".join(f"«\u00a0{question.name}\u00a0»" for question in questions if question.answer is None)
 
 
 def find_rate_by_price(prices: Mapping[str, Decimal], price: Decimal | None) -> str:

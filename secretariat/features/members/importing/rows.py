@@ -75,11 +75,15 @@ class RateAnswer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RateQuestion:
-    """Hold a rate that ``count`` lines name and that the association does not have."""
+    """Hold a rate that ``count`` lines name and that the association does not have, or such an activity.
+
+    ``proposed_amount`` is what most of those lines are asked.
+    """
 
     name: str
     count: int
     answer: RateAnswer | None = None
+    proposed_amount: Decimal | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -104,6 +108,27 @@ class ListedPaymentsSummary:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ListedSeasonSummary:
+    """Sum up what a list does to the dues of the season ``label``, which is empty for an association without dues.
+
+    Attributes:
+        choices: The labels of the seasons that the list may be for, by starting year; empty if there is no doubt.
+        total: The formatted sum that the members of the list will have been asked.
+        lowered_count: How many amounts are below the price, and so become discounts.
+        protected_changes: One sentence for each called, invoiced or paid due that differs from the list.
+        left_out_count: How many lines have a payment that is not imported.
+    """
+
+    label: str = ""
+    choices: Dictionary[int, str] = field(default_factory=dict)
+    amount_column: int | None = None
+    total: str = ""
+    lowered_count: int = 0
+    protected_changes: tuple[str, ...] = ()
+    left_out_count: int = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ImportAnswers:
     """Hold the user's answers about a whole list."""
 
@@ -115,6 +140,13 @@ class ImportAnswers:
     paid_on: date | None = None
     """Date of the payments that the list does not date; today by default."""
     values: ValueAnswers = field(default_factory=dict)
+    activities: Dictionary[str, RateAnswer] = field(default_factory=dict)
+    year: int | None = None
+    """Starting year of the season that the user named, for which all are enrolled; None means the running one."""
+    has_lasting_discounts: bool = False
+    """Whether an amount below the price becomes a discount for every season, rather than for this one."""
+    changes_protected_dues: bool = False
+    """Whether dues that were called, invoiced or paid follow the list too."""
 
     def accepts(self, key: str) -> bool:
         return self.proposals.get(key, self.accepts_all)
@@ -226,6 +258,9 @@ class ImportReport:
     notes: tuple[str, ...] = ()
     payments: ListedPaymentsSummary = field(default_factory=ListedPaymentsSummary)
     rate_questions: tuple[RateQuestion, ...] = ()
+    activity_questions: tuple[RateQuestion, ...] = ()
+    activity_names: tuple[str, ...] = ()
+    season: ListedSeasonSummary = field(default_factory=ListedSeasonSummary)
     value_questions: tuple[ValueQuestion, ...] = ()
     """Values that are not understood. Until one is answered, its lines or their payments are left out."""
     proposals: tuple[ImportProposal, ...] = ()
@@ -266,6 +301,14 @@ class ImportReport:
         """Return the total number of warnings on all lines."""
         return sum(len(line.warnings) for line in self.lines)
 
+    def count_left_out(self) -> int:
+        """Count the lines that are rejected or skipped as possible duplicates, and the payments not imported."""
+        count = self.season.left_out_count
+        for line in self.lines if self.refused or self.doubtful else ():
+            is_rejected = line.status is LineStatus.REFUSED and not line.done
+            count += is_rejected or (line.needs_choice and not line.is_written)
+        return count
+
     def save(self, target: Path) -> Path:
         """Write each line's outcome to a CSV, XLSX or ODS file, and return its path.
 
@@ -300,6 +343,7 @@ class ImportMembers:
     choices: Dictionary[int, MemberImportAction] = field(default_factory=dict)
     takes_doubtful: bool = True
     answers: ImportAnswers = field(default_factory=ImportAnswers)
+    may_set_amounts: bool = True
 
 
 class LazyLines(Sequence[ImportLine]):

@@ -27,7 +27,12 @@ from secretariat.features.members.importing.helloasso_orders_to_members import c
 from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA
 from secretariat.features.members.importing.imported_value_hashes import IMPORTED_HASHES_KEY
 from secretariat.features.members.importing.importer import MemberImporter
-from secretariat.features.members.importing.rate_matching import RATE_NAMES_KEY, check_rates_answered, load_rate_names
+from secretariat.features.members.importing.rate_matching import (
+    ACTIVITY_NAMES_KEY,
+    RATE_NAMES_KEY,
+    check_prices_answered,
+    load_rate_names,
+)
 from secretariat.features.members.importing.rows import (
     ImportAnswers,
     ImportMembers,
@@ -156,13 +161,13 @@ class MemberImportService:
     def run(self, command: ImportMembers, progress: Progress | None = None) -> ImportReport:
         """Match the lines again and write all members in one transaction. Cancelling writes nothing.
 
-        Raises ``UnknownRatesError`` if the list has a rate that is neither known nor explained by an answer.
+        Raises like :func:`check_prices_answered`.
         """
         progress = progress or Progress()
         with self._store.write(N_("Members imported from “{file}”"), file=command.source.file_name) as unit:
             importer = MemberImporter(unit, self._today(unit), self._limit_to_role(command), progress)
             report = importer.build_report(is_written=True)
-            check_rates_answered(report.rate_questions)
+            check_prices_answered(report)
             if report.to_create or report.to_change or any(importer.merged.values()):
                 importer.write(unit)
                 _save_layout(unit, command, importer)
@@ -178,7 +183,9 @@ class MemberImportService:
     def _limit_to_role(self, command: ImportMembers) -> ImportMembers:
         if self.may_record_payments:
             return command
-        return replace(command, mapping=replace(command.mapping, records_dues=False))
+        mapping = replace(command.mapping, records_dues=False)
+        answers = replace(command.answers, changes_protected_dues=False)
+        return replace(command, mapping=mapping, answers=answers, may_set_amounts=False)
 
     def _add_role_notes(self, report: ImportReport) -> ImportReport:
         if self.may_record_payments:
@@ -188,11 +195,19 @@ class MemberImportService:
             notes.append(
                 _("Your role cannot create a rate. Choose an existing one, or ask {name} to create it.", name=name)
             )
+        if report.activity_questions:
+            notes.append(
+                _("Your role cannot create an activity. Choose an existing one, or ask {name} to create it.", name=name)
+            )
+        if report.season.amount_column is not None or report.season.choices:
+            notes.append(
+                _("Your role cannot renew members or set amounts due. {name} can import this file again.", name=name)
+            )
         if report.payments.count:
             notes.append(
                 _("Your role cannot record payments. {name} can import this file again to add them.", name=name)
             )
-        return replace(report, notes=(*notes, *report.notes))
+        return replace(report, notes=(*notes, *report.notes), season=replace(report.season, protected_changes=()))
 
     @pause_gc()
     def import_file(
@@ -265,6 +280,8 @@ def _save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImport
     fields["roles"] = {str(index): str(role) for index, role in command.mapping.roles.items()}
     fields["declined_roles"] = sorted(detected.roles.keys() - command.mapping.roles.keys())
     fields[RATE_NAMES_KEY] = (row.fields.get(RATE_NAMES_KEY, {}) if row else {}) | importer.rates.list_choices()
+    saved_activities = row.fields.get(ACTIVITY_NAMES_KEY, {}) if row else {}
+    fields[ACTIVITY_NAMES_KEY] = saved_activities | importer.activities.list_choices()
     fields[MERGED_LINES_KEY] = (row.fields.get(MERGED_LINES_KEY, {}) if row else {}) | importer.merged
     fields[IMPORTED_HASHES_KEY] = (row.fields.get(IMPORTED_HASHES_KEY, {}) if row else {}) | importer.imported_hashes
     fields["digests"] = [row.source_digest, *row.fields.get("digests", ())][:_MAX_SAVED_DIGESTS] if row else []

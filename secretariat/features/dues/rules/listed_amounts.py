@@ -1,0 +1,62 @@
+"""Turn the amount that an imported list asks into the discount or the surcharge that gives it."""
+
+from bisect import bisect_left
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from secretariat.core.money import Currency
+from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.finance.rules import ZERO
+from secretariat.features.members.rules.discounts import Discount
+
+PriceFunction = Callable[[Sequence[Enrollee]], Decimal]
+"""Return the amount of the due of some enrollees, holder first."""
+
+
+def remove_discounts(members: Sequence[Enrollee]) -> list[Enrollee]:
+    """Return the members without any discount or surcharge."""
+    return [replace(member, discount=None, surcharge=ZERO) for member in members]
+
+
+def fit_to_amount(
+    members: Sequence[Enrollee], amount: Decimal, price: PriceFunction, currency: Currency
+) -> list[Enrollee]:
+    """Return the members of one due, holder first, with what makes its price equal to an amount.
+
+    That is a whole percentage off if one fits, else a sum off, or a surcharge for an amount above the full price.
+    """
+    if price(members) == amount:
+        return list(members)
+    plain = remove_discounts(members)
+    if amount >= price(plain):
+        return [replace(plain[0], surcharge=amount - price(plain)), *plain[1:]]
+
+    def with_percent(percent: int) -> list[Enrollee]:
+        return [replace(member, discount=Discount(percent=percent)) for member in plain]
+
+    fitted = with_percent(bisect_left(range(101), True, key=lambda percent: price(with_percent(percent)) <= amount))
+    if price(fitted) == amount:
+        return fitted
+    for index in range(len(plain)):
+        if price(plain) > amount:
+            plain = _deduct_sum(plain, index, amount, price, currency)
+    return plain
+
+
+def _deduct_sum(
+    members: Sequence[Enrollee], index: int, amount: Decimal, price: PriceFunction, currency: Currency
+) -> list[Enrollee]:
+    """Give one member the sum off that brings the price to an amount, or 100 % if her part is too small."""
+
+    def with_discount(discount: Discount) -> list[Enrollee]:
+        return [*members[:index], replace(members[index], discount=discount), *members[index + 1 :]]
+
+    def with_cents(cents: int) -> list[Enrollee]:
+        return with_discount(Discount(amount=Decimal(cents).scaleb(-currency.decimals)))
+
+    free = with_discount(Discount(percent=100))
+    if price(free) >= amount:
+        return free
+    # The sum is searched for, not subtracted, because late joining applies after it.
+    return with_cents(bisect_left(range(2**31 - 1), True, key=lambda cents: price(with_cents(cents)) <= amount))

@@ -1,0 +1,218 @@
+"""Work out, without writing, the dues that the members of an imported list will have for one season."""
+
+from collections.abc import Hashable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from decimal import Decimal
+from functools import partial
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.features.dues.models import Due, Enrolment
+from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
+from secretariat.features.dues.queries.enrolments import DueState, load_due_states, load_enrollees
+from secretariat.features.dues.queries.season_prices import SeasonPrices, SeasonTerms
+from secretariat.features.dues.rules.listed_amounts import PriceFunction, fit_to_amount, remove_discounts
+from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
+from secretariat.features.dues.service.due_changes import compute_new_total
+from secretariat.features.finance.rules import ZERO
+from secretariat.features.members.hookspecs import ListedMember, NewPrices
+from secretariat.features.members.importing.apply_import import build_category_finder
+from secretariat.features.members.importing.rows import RateAnswer
+from secretariat.features.members.queries.dues_options import load_activity_names
+from secretariat.features.members.rules import State
+from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
+
+
+@dataclass(slots=True, eq=False)
+class ListedDue:
+    """Hold one due as an import would leave it. A new member, rate or activity has a negative id.
+
+    Attributes:
+        states: The dues that its members have now.
+        is_edited: The list changes the rate, activities, discount or household of one of them, or adds one.
+        total: What it will amount to; None, with a ``problem``, if it has no price.
+        listed_price: The price that the list imposes by its amounts.
+        is_lowered: That price is below the one that rates and discounts give.
+        is_listed_in_full: The list gives the amount before the line's own discount.
+    """
+
+    members: list[Enrollee] = field(default_factory=list)
+    states: list[DueState] = field(default_factory=list)
+    is_edited: bool = False
+    total: Decimal | None = None
+    problem: str = ""
+    listed_price: Decimal | None = None
+    is_lowered: bool = False
+    is_listed_in_full: bool = False
+
+    @property
+    def refs(self) -> list[int]:
+        return [member.party_id for member in self.members]
+
+    @property
+    def before(self) -> Decimal:
+        return sum((state.total for state in self.states), ZERO)
+
+    @property
+    def needs_approval(self) -> bool:
+        return self.total != self.before and any(state.is_protected for state in self.states)
+
+
+def compute_price(prices: SeasonPrices, state: DueState | None, members: Sequence[Enrollee]) -> Decimal:
+    """Return the price of members, holder first; their due keeps the price of its rate if that does not change."""
+    if state is not None and state.due.category_id == members[0].category_id:
+        return prices.plan_due(members, charged=state.due).owed
+    return prices.plan_due(members).owed
+
+
+class ListedSeason:
+    """Lay the lines of a list over the records and the enrolments of a season; ``dues`` is the result, by reference."""
+
+    def __init__(
+        self, session: Session, terms: SeasonTerms, lines: Mapping[int, ListedMember], new_prices: NewPrices
+    ) -> None:
+        self.terms = terms
+        self.lines = lines
+        self.prices = SeasonPrices(session, terms)
+        self._find_category = build_category_finder(session)
+        self._new_rate_ids: dict[str, int] = {}
+        self.activity_ids = {name: id_ for id_, name in load_activity_names(session).items()}
+        for rate in new_prices.rates:
+            self._assume_rate(rate)
+        for number, activity in enumerate(new_prices.activities, start=1):
+            self.prices.activities[self.activity_ids.setdefault(activity.name, -number)] = activity.amount or ZERO
+        due_ids = select(Enrolment.due_id).where(Enrolment.year == terms.year)
+        states = load_due_states(session, terms.today, Due.id.in_(due_ids.correlate(None))).values()
+        self._states = {member.party_id: state for state in states for member in state.enrollees}
+        without_due = load_enrollees(session, terms.today, Enrolment.year == terms.year, Enrolment.due_id.is_(None))
+        self.enrolled = {member.party_id: member for member in without_due.values()}
+        self.enrolled |= {member.party_id: member for state in states for member in state.enrollees}
+        plan = plan_enrolments(session, terms)
+        to_enrol = [member for due in (*plan.dues, *plan.free) for member in due.enrollees]
+        members = {member.party_id: member for member in (*to_enrol, *plan.unpriced)} | self.enrolled
+        self.dues: dict[int, ListedDue] = {}
+        self._group(members | self._build_joiners(members))
+        for due in self.list_dues(lines):
+            self._price(due)
+
+    def list_dues(self, refs: Iterable[int]) -> list[ListedDue]:
+        """Return the distinct dues of some members. Those who cannot be enrolled have none."""
+        return list(dict.fromkeys(self.dues[ref] for ref in refs if ref in self.dues))
+
+    def _assume_rate(self, rate: RateAnswer) -> int:
+        rate_id = self._new_rate_ids.setdefault(rate.name, -1 - len(self._new_rate_ids))
+        self.prices.assume_rate(rate_id, rate.name, rate.amount, is_per_household=rate.is_per_household)
+        return rate_id
+
+    def _find_rate_id(self, name: str) -> int:
+        return self._new_rate_ids.get(name) or self._find_category(name)[0] or self._assume_rate(RateAnswer(name=name))
+
+    def _build_joiners(self, members: Mapping[int, Enrollee]) -> dict[int, Enrollee]:
+        """Build by reference the members whom the list adds or makes active."""
+        joiners = {}
+        last_id = max((member.membership_id for member in members.values()), default=0)
+        for ref, line in self.lines.items():
+            state = line.values.get("state", State.ACTIVE if ref < 0 else None)
+            joined_on = line.values.get("joined_on")
+            if ref in members or state is not State.ACTIVE or self.terms.is_closed:
+                continue
+            if joined_on is None or joined_on <= self.terms.ends_on:
+                joiners[ref] = Enrollee(
+                    party_id=ref,
+                    membership_id=last_id + 1 + line.position,
+                    category_id=self._find_rate_id(line.former_rate),
+                    name=line.name,
+                    is_minor=is_younger_than(AGE_OF_MAJORITY, line.values.get("born_on"), self.terms.today),
+                    joined_on=joined_on,
+                )
+        return joiners
+
+    def _apply_line(self, member: Enrollee, line: ListedMember) -> Enrollee:
+        if rate := line.values.get("category"):
+            member = replace(member, category_id=self._find_rate_id(rate))
+        if "headcount" in line.values and member.party_id not in self.enrolled:
+            member = replace(member, headcount=line.values["headcount"])
+        if line.activities is not None:
+            prices = self.prices.price_activities(self.activity_ids.get(name, 0) for name in line.activities)
+            member = replace(member, activities={id_: member.activities.get(id_, prices[id_]) for id_ in prices})
+        if line.discount is not None and line.discount.applies_to(self.terms.year):
+            member = replace(member, discount=line.discount)
+        return member
+
+    def _group(self, stored: Mapping[int, Enrollee]) -> None:
+        """Fill ``dues``. Those who share a due go on sharing it unless their rate or their household changes."""
+        household_ids = {ref: -1 - line.position for line in self.lines.values() for ref in line.new_household}
+        by_key: dict[Hashable, ListedDue] = {}
+        for ref, before in stored.items():
+            member = before
+            if line := self.lines.get(ref):
+                if ref not in self.enrolled and line.values.get("state", State.ACTIVE) is not State.ACTIVE:
+                    continue
+                member = self._apply_line(member, line)
+            if ref in household_ids and member.category_id in self.prices.household_rate_ids:
+                member = replace(member, household_id=household_ids[ref])
+            state = self._states.get(ref)
+            key = self.prices.get_sharing_key(member)
+            if state is not None and key == self.prices.get_sharing_key(before):
+                key = self.prices.get_sharing_key(state.enrollees[0])
+            due = by_key.setdefault(key, ListedDue())
+            due.members.append(member)
+            due.is_edited |= member != before or (line is not None and ref not in self.enrolled)
+            if state is not None and state not in due.states:
+                due.states.append(state)
+            self.dues[ref] = due
+
+    def _price(self, due: ListedDue) -> None:
+        due.members = list(put_holder_first(due.members, due.states[0].due.party_id if due.states else None))
+        if due.states:
+            due.total = due.before
+        if not due.is_edited and due.states:
+            return
+        try:
+            self._update_total(due)
+        except UserError as problem:
+            due.problem = str(problem)
+
+    def _build_price_function(self, due: ListedDue) -> PriceFunction:
+        return partial(compute_price, self.prices, next(iter(due.states), None))
+
+    def _update_total(self, due: ListedDue) -> None:
+        due.total = self._build_price_function(due)(due.members)
+        if due.states:
+            due.total = compute_new_total(due.states[0], due.total - due.states[0].price, self.prices.currency)
+
+    def find_differing_amount(self, due: ListedDue, amounts: Mapping[int, Sequence[Decimal]]) -> Decimal | None:
+        """Return what the list asks for a due, given its amounts by reference; None if the prices explain them."""
+        listed = [amount for ref in due.refs for amount in amounts.get(ref, ())]
+        total = due.total
+        if total is None or due.problem or not listed:
+            return None
+        price = self._build_price_function(due)
+        # A household's amount is either spread over its lines or repeated on each.
+        readings = [sum(listed, ZERO)]
+        if len(set(listed) - {ZERO}) == 1:
+            readings.append(max(listed))
+        explained = {total, price(due.members), *(total - state.tax for state in due.states)}
+        present = [member for member in due.members if member.party_id in amounts]
+        explained.add(sum((price([member]) for member in present), ZERO))
+        if absent := [member for member in due.members if member.party_id not in amounts]:
+            explained |= {price(present), total - price(absent)}
+        if explained.intersection(readings):
+            return None
+        has_own_discount = any(self.lines[member.party_id].has_discount for member in present)
+        if has_own_discount and price(remove_discounts(due.members)) in readings:
+            due.is_listed_in_full = True
+            return None
+        return min(readings, key=lambda amount: abs(amount - total))
+
+    def impose_amount(self, due: ListedDue, amount: Decimal) -> None:
+        """Give a due's members the discount or the surcharge with which it comes to an amount, before any tax."""
+        price = self._build_price_function(due)
+        added_by_hand = sum((state.total - state.tax - state.price for state in due.states), ZERO)
+        due.listed_price = max(amount - added_by_hand, ZERO)
+        was_dearer = due.listed_price < price(due.members)
+        due.members = fit_to_amount(due.members, due.listed_price, price, self.prices.currency)
+        due.is_lowered = was_dearer and due.members[0].discount is not None
+        self._update_total(due)

@@ -1,0 +1,195 @@
+"""Preview and save what an imported member list does to the enrolments of its season."""
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from functools import partial
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_list, format_money
+from secretariat.core.text_normalization import normalize
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.dues.models import Enrolment
+from secretariat.features.dues.rules.listed_amounts import fit_to_amount
+from secretariat.features.dues.service.member_list_dues import ListedDue, ListedSeason, compute_price
+from secretariat.features.dues.service.repricing import Repricing
+from secretariat.features.finance.rules import ZERO
+from secretariat.features.members.hookspecs import ListedMember
+from secretariat.features.members.importing.imported_value_hashes import hash_imported_value
+from secretariat.features.members.importing.rows import Difference, ImportAnswers
+from secretariat.features.members.models import Membership
+from secretariat.features.members.mutations.dues_options import set_discount
+from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts
+from secretariat.features.members.text import format_discount_size
+
+
+class ListedEnrolments:
+    """Decide which dues of a season take the amounts of a list, and which stay as they are.
+
+    ``amounts`` gives by reference the amounts due on a member's lines.
+    """
+
+    def __init__(self, season: ListedSeason, amounts: Mapping[int, Sequence[Decimal]], answers: ImportAnswers) -> None:
+        self._season = season
+        self._amounts = amounts
+        self._answers = answers
+        self._label = pgettext("column", "Dues {year}", year=season.terms.label)
+        self._accepted: list[ListedDue] = []
+        self.warnings: dict[int, list[str]] = defaultdict(list)
+        self.protected_changes: list[str] = []
+        self.kept_refs: set[int] = set()
+        self.renewed_refs: set[int] = set()
+        self.unannounced_refs: set[int] = set()
+        """The known members who join a household's due that is to stay as it is."""
+        for due in season.list_dues(season.lines):
+            self._plan(due)
+
+    def _format(self, amount: Decimal | None) -> str:
+        return format_money(amount or ZERO, self._season.prices.currency)
+
+    def _plan(self, due: ListedDue) -> None:
+        lines = [self._season.lines[ref] for ref in due.refs if ref in self._season.lines]
+        amount = self._season.find_differing_amount(due, self._amounts)
+        if amount is not None and self._may_impose(due, lines):
+            self._season.impose_amount(due, amount)
+        elif amount is not None:
+            self._warn_of_kept_amount(lines[0], amount, due.total)
+        if due.needs_approval:
+            names = format_list([member.name for member in due.members])
+            after = self._format(due.total)
+            change = _("{name}: {after} instead of {before}", name=names, after=after, before=self._format(due.before))
+            self.protected_changes.append(change)
+            if not self._answers.changes_protected_dues:
+                self._warn_of_kept_amount(lines[0], due.total, due.before)
+                due.total = due.before
+                self.kept_refs.update(due.refs)
+                return
+        self._accepted.append(due)
+
+    def _may_impose(self, due: ListedDue, lines: Sequence[ListedMember]) -> bool:
+        # The amount of a household that is only proposed is not that of any one of its members.
+        if any(not line.rate_sharers <= set(due.refs) for line in lines):
+            self.kept_refs.update(due.refs)
+            return False
+        # An amount that was imported before, and differs now, was changed by hand since.
+        return any(
+            line.ref not in self._season.enrolled
+            or hash_imported_value("due", self._season.terms.year, amount) not in line.imported_hashes
+            for line in lines
+            for amount in self._amounts.get(line.ref, ())
+        )
+
+    def _warn_of_kept_amount(self, line: ListedMember, listed: Decimal | None, kept: Decimal | None) -> None:
+        self.warnings[line.position].append(
+            _(
+                "The {season} due of {name} stays at {kept}. With this list it would be {listed}.",
+                season=self._season.terms.label,
+                name=line.name,
+                kept=self._format(kept),
+                listed=self._format(listed),
+            )
+        )
+
+    def choose_members(self, asked_refs: Collection[int], payer_refs: Collection[int]) -> None:
+        """Enrol the payers and, once the season's dues are asked for, the new members and those of ``asked_refs``."""
+        season = self._season
+        refs = {*season.enrolled, *payer_refs}
+        if season.terms.last_day_to_pay is not None:
+            self.renewed_refs = {ref for ref in asked_refs if ref in season.dues and ref not in season.enrolled}
+            refs |= self.renewed_refs | {ref for ref in season.lines if ref < 0}
+        joining_refs = (refs & self.kept_refs) - season.enrolled.keys()
+        self.unannounced_refs = {ref for ref in joining_refs if ref > 0 and season.dues[ref].states}
+        self._accepted = [due for due in self._accepted if due.total is not None and refs.intersection(due.refs)]
+
+    @property
+    def accepted_refs(self) -> set[int]:
+        return {ref for due in self._accepted for ref in due.refs} - self.kept_refs
+
+    @property
+    def lowered_count(self) -> int:
+        return sum(due.is_lowered for due in self._accepted)
+
+    @property
+    def total(self) -> Decimal:
+        """Return what the members of the list will have been asked in all."""
+        dues = self._season.list_dues(self.accepted_refs | self.kept_refs)
+        return sum((due.total or ZERO for due in dues), ZERO)
+
+    def describe(self) -> dict[int, Difference]:
+        """Return by position of a line the due that it creates or changes."""
+        differences = {}
+        for due in self._accepted:
+            for member in due.members:
+                line = self._season.lines.get(member.party_id)
+                if line is None:
+                    continue
+                is_new = not due.states and member.party_id not in self._season.enrolled
+                if is_new or due.total != due.before or member.party_id in self.renewed_refs:
+                    before = self._format(due.before) if due.states else ""
+                    after = self._describe_total(due)
+                    differences[line.position] = Difference(label=self._label, before=before, after=after)
+        return differences
+
+    def _describe_total(self, due: ListedDue) -> str:
+        text = _("{amount} asked", amount=self._format(due.total))
+        if len(due.members) > 1:
+            text = _("{amount} asked of the household", amount=self._format(due.total))
+        holder = due.members[0]
+        if holder.surcharge:
+            return _("{asked} ({amount} above the price)", asked=text, amount=self._format(holder.surcharge))
+        if holder.discount is not None:
+            size = format_discount_size(holder.discount, self._season.prices.currency)
+            return _("{asked} ({discount} off)", asked=text, discount=size)
+        return text
+
+    def save_changes(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
+        """Give the enrolments that exist by now what the preview showed. The records must be written already."""
+        dues = [due for due in self._accepted if due.listed_price is not None or due.needs_approval]
+        if not dues:
+            return
+        repricing = Repricing(unit, self._season.terms.year)
+        ids_by_name = {normalize(name): id_ for id_, name in load_activity_names(unit.session).items()}
+        activity_ids = {id_: ids_by_name[normalize(name)] for name, id_ in self._season.activity_ids.items()}
+        for due in dues:
+            members = []
+            for planned in due.members:
+                member = repricing.members.get(new_ids.get(planned.party_id, planned.party_id))
+                if member is None:
+                    continue
+                if planned.category_id != member.category_id:
+                    member = replace(member, category_id=unit.get(Membership, member.membership_id).category_id)
+                if planned.household_id != member.household_id:
+                    repricing.regroup(member.party_id)
+                activities = {activity_ids[id_]: price for id_, price in planned.activities.items()}
+                members.append(
+                    replace(member, activities=activities, discount=planned.discount, surcharge=planned.surcharge)
+                )
+            if due.listed_price is not None and len(members) == len(due.members):
+                # The scale's own reductions are known for a new member only once her record exists.
+                price = partial(compute_price, repricing.prices, repricing.find_state(members[0].party_id))
+                members = fit_to_amount(members, due.listed_price, price, repricing.prices.currency)
+            for member in members:
+                repricing.edit(member)
+        repricing.apply(lambda _changes: True, is_quiet=True)
+
+    def save_discounts(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
+        """Show on the records the discounts that the amounts gave. One for a season never replaces a lasting one."""
+        dues = [due for due in self._accepted if due.listed_price is not None]
+        if not dues:
+            return
+        year = self._season.terms.year
+        stored = load_discounts(unit.session)
+        enrolments = load_records_by(unit.session, Enrolment.year, year)
+        given = {enrolment.party_id: enrolment.discount for enrolment in enrolments}
+        for due in dues:
+            for ref in due.refs:
+                party_id = new_ids.get(ref, ref)
+                discount = given.get(party_id)
+                former = stored.get(party_id)
+                has_own = ref in self._season.lines and self._season.lines[ref].has_discount
+                if discount and due.is_lowered and self._answers.has_lasting_discounts and not has_own:
+                    set_discount(unit, party_id, discount)
+                elif former is None or (former.year is not None and former.year <= year):
+                    set_discount(unit, party_id, discount and replace(discount, year=year))
