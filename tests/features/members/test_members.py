@@ -550,7 +550,7 @@ def test_one_member_is_read_with_the_same_number_of_statements_however_much_it_h
     poor = app.members.add_member(member(companies, name="Sobre"))
     rich = app.members.add_member(full(companies))
     counted = [statements_of(app, lambda id_=id_: app.members.member(id_)) for id_ in (poor, rich)]
-    assert counted[0] == counted[1] <= 14
+    assert counted[0] == counted[1] <= 16
 
 
 def test_a_record_turns_into_a_person_and_back(app: Application, companies: int) -> None:

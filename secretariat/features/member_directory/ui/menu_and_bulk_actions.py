@@ -13,7 +13,7 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.core.routes import NewPaymentRoute, Route, SavedListRoute
-from secretariat.features.dues.routes import SendRemindersRoute
+from secretariat.features.dues.routes import SendRemindersRoute, SendRenewalLettersRoute
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.member_directory.member_display_status import UNPAID_STATUSES
@@ -54,6 +54,7 @@ class MemberActions(QObject):
         if not self._has_organisations:
             return [
                 (_("Has paid"), "euro", self._bind_selection(self.mark_paid)),
+                (_("Enrol again"), "usercheck", self._bind_selection(self.enrol)),
                 (pgettext("mail", "Write"), "mail", self._bind_selection(self.write_to)),
                 (_("Cards"), "card", self._bind_selection(self.make_cards)),
                 (_("Labels"), "tag", self._bind_selection(self.make_labels)),
@@ -99,6 +100,7 @@ class MemberActions(QObject):
         return [
             *self.build_bulk_bar_actions(),
             (_("Has paid"), "euro", self._bind_selection(self.mark_paid)),
+            (_("Enrol again"), "usercheck", self._bind_selection(self.enrol)),
             (_("Export full records…"), "download", self._bind_selection(self.export_records)),
             (_("Print the list"), "printer", self._bind_selection(self.print_list)),
             (_("Change category…"), "edit", partial(self.open_bulk_change, "category_id")),
@@ -141,13 +143,15 @@ class MemberActions(QObject):
     def _add_single_member_actions(self, add_action: Callable[..., None], menu: QMenu, row: MemberRow) -> None:
         add_action(_("Edit"), "edit", self.page.edit_record)
         add_action(pgettext("mail", "Write"), "mail", partial(self.write_to, (row,)))
-        if row.standing is DuesStatus.LATE or (row.is_unpaid and not self._has_organisations):
+        if row.standing is DuesStatus.LATE or ((row.is_unpaid or row.is_to_renew) and not self._has_organisations):
             add_action(pgettext("dues", "Remind"), "send", partial(self.remind, (row,)))
         if row.is_unpaid or row.renewal:
             add_action(_("Has paid"), "checkcircle", partial(self.mark_paid, (row,)))
             add_action(_("Record another amount…"), "euro", self.record_payment)
         else:
             add_action(_("Record a payment"), "euro", self.record_payment)
+        if row.state is State.ACTIVE:
+            add_action(_("Enrol again"), "usercheck", partial(self.enrol, (row,)))
         if not row.has_left:
             add_action(_("Discount…"), "euro", partial(self.set_discount, (row,)))
         if not self._filtering.is_archived:
@@ -290,10 +294,19 @@ class MemberActions(QObject):
         ask_and_mark_paid(self.page, self.page.context, [row.id for row in rows])
 
     @needs(Permission.MONEY)
+    def enrol(self, rows: Sequence[MemberRow]) -> None:
+        """Open « Réinscrire » for the members."""
+        from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol
+
+        ask_and_enrol(self.page, self.page.context, [row.id for row in rows])
+
+    @needs(Permission.MONEY)
     def remind(self, rows: Sequence[MemberRow]) -> None:
-        """Open the reminders for those of the members who have dues to pay."""
+        """Open the reminders for those of the members who have dues to pay, or else their renewal letters."""
         if ids := tuple(row.id for row in rows if row.standing in UNPAID_STATUSES):
             self.page.context.go_to(SendRemindersRoute(ids))
+        elif ids := tuple(row.id for row in rows if row.is_to_renew):
+            self.page.context.go_to(SendRenewalLettersRoute(self.page.setting.season.year, ids))
         else:
             self.page.context.notify(_("These members have nothing to pay."), kind="refused")
 

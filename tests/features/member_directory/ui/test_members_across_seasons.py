@@ -148,3 +148,11 @@ def test_debtors_and_free_members_stay_to_renew_until_they_pay_or_leave(club: Cl
     club.submit_dialog()
     assert club.read_statuses() == {}
     assert {row.name: row.balance for row in page.model.rows if row.balance} == {"Zoé": 40}
+
+
+def test_ticked_members_are_enrolled_again_with_their_household(club: Club) -> None:
+    club.open_in_september(2027)
+    club.page.actions_.enrol([row for row in club.page.model.rows if row.name in ("Ava", "Michel")])
+    club.submit_dialog()
+    assert [row.name for row in club.page.model.rows if row.is_to_renew] == ["Paul", "Zoé"]
+    assert club.read_statuses()["Annie"] == "Le foyer doit 65,00 €"
