@@ -112,9 +112,9 @@ def _record_payment(window: MainWindow) -> float:
     """Pay the first unpaid due; return the time from Ctrl+Enter until its row and both totals are painted."""
     window.go_to(DuesRoute())
     wait_until_idle(window)
-    view = window.current_page().campaign
+    view = window.current_page().season
     due = next(row for row in view.list.model.rows if row.balance > 0)
-    view.enter_payment(due.party_id)
+    view.enter_payment(due.id)
     wait_until_idle(window)
 
     def read_amounts() -> list[object]:

@@ -14,7 +14,7 @@ from secretariat.features.dues.routes import (
     NewDepositSlipRoute,
     SendDuesCallRoute,
 )
-from secretariat.features.dues.ui.campaign_view import CampaignView
+from secretariat.features.dues.ui.season_view import SeasonView
 from secretariat.features.finance.routes import FinancialReportRoute, NewTransactionRoute
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.gifts.routes import NewGiftRoute
@@ -99,7 +99,7 @@ def new_season(scene: Scene) -> Subject:
 @picture("factures", on="cluster", size=_WIDE)
 def invoice(scene: Scene) -> Subject:
     scene.go_to(DuesRoute())
-    campaign = scene.find(CampaignView)
+    campaign = scene.find(SeasonView)
     due = next(row for row in campaign.list.model.rows if row.balance > 0)
     menu = campaign.build_row_menu([due])
     next(action for action in menu.actions() if action.text().startswith("Émettre")).trigger()

@@ -36,7 +36,7 @@ def show_list(window: MainWindow, name: str) -> RowTableView:
     elif name == "events":
         view = page.list  # type: ignore[attr-defined]
     else:
-        view = (page.campaign if name == "dues" else page.payments).list.table  # type: ignore[attr-defined]
+        view = (page.season if name == "dues" else page.payments).list.table  # type: ignore[attr-defined]
     settle(window)
     assert isinstance(view, RowTableView)
     assert view.isVisible()

@@ -14,8 +14,8 @@ from PySide6.QtWidgets import QApplication, QComboBox, QMenu
 
 from secretariat.core.routes import DuesRoute
 from secretariat.features.dues.rows import DueRow
-from secretariat.features.dues.ui.campaign_view import CampaignView
 from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.dues.ui.season_view import SeasonView
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.double_click_guard import DoubleClickGuard
@@ -31,17 +31,17 @@ pytestmark = pytest.mark.leaves_home
 
 
 @pytest.fixture
-def campaign(opened: MainWindow, hands: SimulatedUser) -> CampaignView:
+def campaign(opened: MainWindow, hands: SimulatedUser) -> SeasonView:
     """Open the dues campaign and select the first late member who owes more than 100."""
     opened.go_to(DuesRoute())
     settle(opened)
     page = opened.current_page()
     assert isinstance(page, DuesPage)
-    page.campaign.list.select_filter("late")
-    owing = [row for row in page.campaign.list.model.shown_rows() if row.balance > 100]
-    page.campaign.list.table.select_id(owing[0].id)
+    page.season.list.select_filter("late")
+    owing = [row for row in page.season.list.model.shown_rows() if row.balance > 100]
+    page.season.list.table.select_id(owing[0].id)
     hands.wait(300)
-    return page.campaign
+    return page.season
 
 
 def recorded(window: MainWindow) -> list[tuple[int, Decimal]]:
@@ -49,13 +49,13 @@ def recorded(window: MainWindow) -> list[tuple[int, Decimal]]:
     return [(row.party_id, row.amount) for row in window.context.app.dues.payments()]
 
 
-def chosen(campaign: CampaignView) -> DueRow:
-    row = campaign.list.table.current_row()
+def chosen(campaign: SeasonView) -> DueRow:
+    row = campaign.list.table.current_row().due
     assert isinstance(row, DueRow)
     return row
 
 
-def test_a_double_click_records_one_payment(opened: MainWindow, campaign: CampaignView, hands: SimulatedUser) -> None:
+def test_a_double_click_records_one_payment(opened: MainWindow, campaign: SeasonView, hands: SimulatedUser) -> None:
     """DUES-01"""
     before, row = recorded(opened), chosen(campaign)
     campaign.payment.amount.set_value(Decimal(100))
@@ -66,7 +66,7 @@ def test_a_double_click_records_one_payment(opened: MainWindow, campaign: Campai
 
 
 def test_a_slow_second_click_records_nothing_that_nobody_has_read(
-    opened: MainWindow, campaign: CampaignView, hands: SimulatedUser
+    opened: MainWindow, campaign: SeasonView, hands: SimulatedUser
 ) -> None:
     """DUES-01: half a second apart is no double click for the system, and one gesture for a hand."""
     before = recorded(opened)
@@ -116,7 +116,7 @@ def test_a_double_click_stays_on_its_row_when_the_first_click_moves_the_list(
 
 
 def test_clicking_again_and_again_while_the_computer_is_slow_records_once(
-    opened: MainWindow, campaign: CampaignView, hands: SimulatedUser
+    opened: MainWindow, campaign: SeasonView, hands: SimulatedUser
 ) -> None:
     """DUES-01"""
     before, row = recorded(opened), chosen(campaign)
@@ -225,7 +225,7 @@ def test_an_action_for_one_row_is_refused_on_several(opened: MainWindow) -> None
     settle(opened)
     page = opened.current_page()
     assert isinstance(page, DuesPage)
-    table = page.campaign.list.table
+    table = page.season.list.table
     table.selectAll()
     selected = table.selected_rows()
     page.edit_record()
@@ -308,11 +308,11 @@ def test_an_open_list_is_read_whole_and_stays_under_the_hand_when_its_page_is_fi
 
 
 def test_the_dues_that_are_listed_are_invoiced_at_once_and_found_by_their_invoices(
-    opened: MainWindow, campaign: CampaignView, hands: SimulatedUser
+    opened: MainWindow, campaign: SeasonView, hands: SimulatedUser
 ) -> None:
     late = campaign.list.model.shown_rows()
     next(
-        action for action in campaign.card.build_more_menu().actions() if f"les {len(late)} factures" in action.text()
+        action for action in campaign.build_more_menu().actions() if f"les {len(late)} factures" in action.text()
     ).trigger()
     hands.press("Ctrl+Return")
     assert not opened.context.opened.service(InvoicesService).invoices().rows, "the tax is never guessed"
@@ -322,4 +322,4 @@ def test_the_dues_that_are_listed_are_invoiced_at_once_and_found_by_their_invoic
     invoice = opened.context.opened.service(InvoicesService).invoices().rows[-1]
     hands.type(invoice.number, campaign.list.search)
     hands.wait(300)
-    assert [row.id for row in campaign.list.model.shown_rows()] == [invoice.receivable_id]
+    assert [row.due.id for row in campaign.list.model.shown_rows()] == [invoice.receivable_id]

@@ -92,6 +92,7 @@ from secretariat.features.dues.commands import (
     AdjustDuesToHeadcounts,
     CallDues,
     CallMissingDues,
+    ChangeEnrolment,
     RecordDebtorNote,
     RecordHeadcounts,
     RecordPayment,
@@ -1082,6 +1083,8 @@ BLIND = {
     SimulateScale,
     # Sets a season's whole list of rates, once a year: of two people who do so at once, the last one wins.
     StartSeason,
+    # Tells one enrolment whole; a due that was paid or called meanwhile is asked about.
+    ChangeEnrolment,
 }
 
 

@@ -33,9 +33,9 @@ def a_payment(window: MainWindow, hands: SimulatedUser) -> QWidget:
     settle(window)
     page = window.current_page()
     assert isinstance(page, DuesPage)
-    panel = page.campaign.payment
-    owing = next(row for row in page.campaign.list.table.shown_rows() if row.balance)
-    panel.payer_chosen.emit(owing.party_id)
+    panel = page.season.payment
+    owing = next(row for row in page.season.list.table.shown_rows() if row.balance)
+    panel.payer_chosen.emit(owing.id)
     settle(window)
     hands.type("VIR 12", into=panel.reference)
     hands.press("Ctrl+Return")
@@ -109,8 +109,8 @@ def test_letters_are_taken_back_and_nothing_recorded_however_often_the_key_is_pr
     last = app.history(limit=1)[0].id
     page = opened.current_page()
     assert isinstance(page, DuesPage)
-    hands.type("abc", into=page.campaign.payment.reference)
+    hands.type("abc", into=page.season.payment.reference)
     hands.press("Ctrl+Z", "Ctrl+Z", "Ctrl+Z")
     settle(opened)
-    assert page.campaign.payment.reference.text() == ""
+    assert page.season.payment.reference.text() == ""
     assert app.history(limit=1)[0].id == last

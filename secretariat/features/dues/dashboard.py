@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
-from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -20,7 +19,6 @@ from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.routes import (
     CallMissingDuesRoute,
     CollectReceivableRoute,
-    DuesScalesRoute,
     HeadcountsRoute,
     LateDuesRoute,
     NewCampaignRoute,
@@ -29,13 +27,16 @@ from secretariat.features.dues.routes import (
     SendFormalNoticeRoute,
     SendReceivableRemindersRoute,
     SendRemindersRoute,
+    SendRenewalLettersRoute,
 )
 from secretariat.features.dues.rows import CampaignDetail, CampaignRow
 from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail, count_owing_members
 from secretariat.features.dues.rows.deposit_slips_and_batches import UndepositedCheques
 from secretariat.features.dues.rows.scales_and_headcounts import HeadcountTally
+from secretariat.features.dues.rows.season_list import SeasonTotals
 from secretariat.features.dues.rules.headcount_corrections import REQUEST
 from secretariat.features.dues.rules.reminder_schedule import CALL
+from secretariat.features.dues.rules.season_change import is_ending
 from secretariat.features.dues.text import format_held_cheque, format_signed_money
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.mail.rows import MailingRow
@@ -135,7 +136,6 @@ def iter_other_debt_todos(debts: DebtsDetail, *, has_list: bool) -> Iterator[Tod
 def _build_letters_todo(
     key: str, title: str, rows: Sequence[DebtRow], debts: DebtsDetail, verb: str, route: Route
 ) -> TodoItem:
-    years = sorted({due.label for row in rows for due in row.dues if due.overdue})
     return TodoItem(
         key=key,
         urgency=Urgency.URGENT,
@@ -143,7 +143,7 @@ def _build_letters_todo(
         icon="alert",
         tone="bad",
         title=title,
-        detail=join_details(_format_overdue_total(rows, debts), ", ".join(years)),
+        detail=_format_overdue_total(rows, debts),
         is_late=True,
         verb=verb,
         route=route,
@@ -152,7 +152,14 @@ def _build_letters_todo(
 
 
 def _format_overdue_total(rows: Iterable[DebtRow], debts: DebtsDetail) -> str:
-    return _("{amount} late", amount=format_money(sum((row.late for row in rows), ZERO), debts.currency))
+    """Format what is late, with earlier debts apart as in the list of dues."""
+    dues = [due for row in rows for due in row.dues if due.overdue]
+    earlier = sum((due.overdue for due in dues if due.ends_on < debts.on), ZERO)
+    running = sum((due.overdue for due in dues), ZERO) - earlier
+    return join_details(
+        _("{amount} late", amount=format_money(running, debts.currency)) if running else "",
+        _("Earlier debts: {amount}", amount=format_money(earlier, debts.currency)) if earlier else "",
+    )
 
 
 def load_campaign_todos(app: Application, today: date) -> Iterator[TodoItem]:
@@ -160,6 +167,7 @@ def load_campaign_todos(app: Application, today: date) -> Iterator[TodoItem]:
     detail, mailings = app.dues.campaign_detail(None, today), app.outbox.mailings()
     if not app.member_kind.has_organisations:
         yield from _iter_season_todos(app, detail, today)
+        yield from _iter_renewal_todos(app)
         return
     yield from iter_call_todos(detail, app.association.period(), mailings, today)
     yield from _iter_headcount_todos(detail, app.dues.headcount_tally(), mailings, today)
@@ -180,15 +188,38 @@ def _iter_season_todos(app: Application, detail: CampaignDetail, today: date) ->
                 title=_("Check the rates of {year}", year=season.period.label),
                 detail=_("The rates of {year} apply until you change them", year=season.previous.label),
                 verb=_("See"),
-                route=DuesScalesRoute(),
+                route=NewCampaignRoute(),
             )
+
+
+def _iter_renewal_todos(app: Application) -> Iterator[TodoItem]:
+    """Yield a to-do item for the members to renew, who owe nothing; once the next season is open, for that one."""
+    next_season = app.dues.next_season()
+    totals = app.dues.season_totals(next_season.year if next_season else None)
+    if totals.expected.count:
+        expected = _("{amount} expected", amount=format_money(totals.expected.amount, totals.currency))
+        yield TodoItem(
+            key="renewals",
+            urgency=Urgency.WEEK,
+            owner=TodoOwner.TREASURER,
+            icon="people",
+            tone="info",
+            title=_format_renewal_count(totals),
+            detail=join_details(totals.label, expected),
+            verb=_("Write"),
+            route=SendRenewalLettersRoute(totals.year),
+        )
+
+
+def _format_renewal_count(totals: SeasonTotals) -> str:
+    return ngettext("{count} member to renew", "{count} members to renew", totals.expected.count)
 
 
 def iter_call_todos(
     detail: CampaignDetail, period: MembershipPeriod, mailings: Iterable[MailingRow], today: date
 ) -> Iterator[TodoItem]:
     """Yield to-do items for the campaign to open, the call letters to write and the members not called yet."""
-    latest = max((campaign.year for campaign in detail.campaigns), default=None)
+    latest = max((campaign.year for campaign in detail.campaigns), default=0)
     if (campaign := detail.campaign) is not None and _needs_call_letters(campaign, mailings, today):
         title = _("Send the {year} dues requests", year=campaign.label)
         yield TodoItem(
@@ -214,7 +245,9 @@ def iter_call_todos(
             verb=_("Request dues"),
             route=CallMissingDuesRoute(),
         )
-    if detail.has_members and (latest is None or latest < period.year):
+    if not detail.has_members or latest > period.year:
+        return
+    if latest < period.year and not is_ending(period.ends_on, today):
         yield TodoItem(
             key="call",
             urgency=Urgency.TODAY,
@@ -229,20 +262,18 @@ def iter_call_todos(
             verb=_("Prepare"),
             route=NewCampaignRoute(),
         )
-    elif detail.has_members and latest == period.year:
-        days_left = (period.ends_on - today).days
-        if days_left <= _PREPARE_DAYS:
-            yield TodoItem(
-                key="call-next",
-                urgency=Urgency.WEEK,
-                owner=TodoOwner.TREASURER,
-                icon="euro",
-                tone="info",
-                title=_("Prepare next year’s dues"),
-                detail=_("The year ends on {day}", day=format_short_day_month(period.ends_on)),
-                verb=_("Prepare"),
-                route=NewCampaignRoute(),
-            )
+    elif latest < period.year or (period.ends_on - today).days <= _PREPARE_DAYS:
+        yield TodoItem(
+            key="call-next",
+            urgency=Urgency.WEEK,
+            owner=TodoOwner.TREASURER,
+            icon="euro",
+            tone="info",
+            title=_("Prepare next year’s dues"),
+            detail=_("The year ends on {day}", day=format_short_day_month(period.ends_on)),
+            verb=_("Prepare"),
+            route=NewCampaignRoute(),
+        )
 
 
 def _needs_call_letters(campaign: CampaignRow, mailings: Iterable[MailingRow], today: date) -> bool:
@@ -338,34 +369,35 @@ def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[Todo
             )
 
 
-def build_dues_figure(detail: CampaignDetail, *, has_calls: bool = True, credit: Decimal = ZERO) -> KeyFigure:
-    """Build the card that shows how much of the current campaign is collected."""
-    if detail.campaign is None:
-        sentence = _("No dues have been requested yet") if has_calls else _("No rate has been entered yet")
+def build_dues_figure(totals: SeasonTotals, *, has_calls: bool) -> KeyFigure:
+    """Build the card that shows how much of a season's dues is collected."""
+    figures = totals.figures
+    currency = totals.currency
+    if not figures.called.count:
+        sentence = _("No dues have been requested yet")
+        if totals.expected.count and not has_calls:
+            sentence = _format_renewal_count(totals)
         chart = ShareChart(total=1, description=sentence)
         return KeyFigure(title=_("Dues"), figure=NOTHING, sentence=sentence, chart=chart, route=DuesRoute())
-    figures, currency = detail.figures, detail.currency
     sentence = _(
         "{collected} of {called}",
-        collected=format_money(figures.collected.amount, currency),
-        called=format_money(figures.called.amount, currency),
+        collected=format_money(totals.received, currency),
+        called=format_money(totals.asked, currency),
     )
-    if credit > 0:
-        sentence = _("{text} (+ {amount} of credit)", text=sentence, amount=format_money(credit, currency))
-    late = _("{amount} late", amount=format_money(figures.late.amount, currency))
-    to_come = _("{amount} to come", amount=format_money(figures.to_come.amount, currency))
-    if detail.campaign.is_automatic:
-        late = _("{amount} left to pay", amount=format_money(figures.late.amount, currency))
-        to_come = to_come if figures.to_come.amount else ""
+    if totals.advances:
+        sentence = _("{text} (+ {amount} in advance)", text=sentence, amount=format_money(totals.advances, currency))
+    elif totals.credit and not has_calls:
+        sentence = _("{text} (+ {amount} of credit)", text=sentence, amount=format_money(totals.credit, currency))
+    left = _("{amount} left to pay", amount=format_money(totals.owed, currency)) if totals.owed else ""
     shares = (
-        ChartShare(value=float(figures.collected.amount), token="ok_fill"),
-        ChartShare(value=float(figures.to_come.amount), token="info_fill", text="" if figures.late.amount else to_come),
-        ChartShare(value=float(figures.late.amount), token="bad_fill", text=late if figures.late.amount else ""),
+        ChartShare(value=float(totals.received), token="ok_fill"),
+        ChartShare(value=float(figures.to_come.amount), token="info_fill", text="" if figures.late.amount else left),
+        ChartShare(value=float(figures.late.amount), token="bad_fill", text=left if figures.late.amount else ""),
     )
     return KeyFigure(
-        title=_("Dues {year}", year=detail.campaign.label),
-        figure=format_percent(figures.share) if figures.called.count or has_calls else NOTHING,
+        title=_("Dues {year}", year=totals.label),
+        figure=format_percent(figures.share),
         sentence=sentence,
-        chart=ShareChart(shares=shares, description=f"{sentence}, {late}"),
+        chart=ShareChart(shares=shares, description=join_details(sentence, left)),
         route=DuesRoute(),
     )

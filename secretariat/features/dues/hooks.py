@@ -233,15 +233,10 @@ def _load_cheque_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     return iter_cheque_todos(app.dues.undeposited_cheques(), now.date())
 
 
-def _load_dues_figure(app: Application, now: datetime) -> KeyFigure:
+def _load_dues_figure(app: Application, _now: datetime) -> KeyFigure:
     from secretariat.features.dues.dashboard import build_dues_figure
 
-    detail = app.dues.campaign_detail(None, now.date())
-    if app.member_kind.has_organisations or detail.campaign is None:
-        return build_dues_figure(detail, has_calls=app.member_kind.has_organisations)
-    # The season's list counts credits as received.
-    credit = app.dues.season_list(detail.campaign.year).received - detail.figures.collected.amount
-    return build_dues_figure(detail, has_calls=False, credit=credit)
+    return build_dues_figure(app.dues.season_totals(), has_calls=app.member_kind.has_organisations)
 
 
 KEY_FIGURES.add(FEATURE, KeyFigureSource("dues", _load_dues_figure), order=20)

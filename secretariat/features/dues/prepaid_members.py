@@ -6,7 +6,6 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from secretariat.features.association.rules import MembershipPeriod, MembershipYearKind
-from secretariat.features.dues.rules import DuesStatus
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -15,15 +14,12 @@ if TYPE_CHECKING:
 def load_prepaid_members(app: Application) -> tuple[MembershipPeriod, frozenset[int] | None] | None:
     """Return the next membership year and the party ids of the members who owe nothing for it.
 
-    The ids are None until that year's dues are called. Returns None with rolling membership years.
+    The ids are None until somebody is enrolled for that year. Returns None with rolling membership years.
     """
     if app.association.detail().year_kind is MembershipYearKind.ROLLING:
         return None
     next_period = app.association.period(app.association.period().ends_on + timedelta(days=1))
-    detail = app.dues.campaign_detail(next_period.year)
-    if detail.campaign is None:
+    enrolled = [member for member in app.dues.season_list(next_period.year).rows if member.is_enrolled]
+    if not enrolled:
         return next_period, None
-    settled = (DuesStatus.UP_TO_DATE, DuesStatus.EXEMPT)
-    return next_period, frozenset(
-        id_ for row in detail.rows if row.standing in settled and not row.is_cancelled for id_ in row.party_ids
-    )
+    return next_period, frozenset(member.id for member in enrolled if not member.owed)

@@ -37,6 +37,7 @@ class FilteredListCard(CardPanel):
     """
 
     shown_changed = Signal()
+    filters_cleared = Signal()  # for an owner that has filters of its own
 
     def __init__(
         self,
@@ -127,6 +128,7 @@ class FilteredListCard(CardPanel):
         """Clear the search and select the filter that shows all rows."""
         self.search.clear()
         self.select_filter(next(iter(self._filters)))
+        self.filters_cleared.emit()
 
     def get_total_if_filtered(self) -> int:
         """Return the total row count if the search or a filter hides some rows, else 0."""

@@ -107,7 +107,6 @@ def _campaign(**changes: Any) -> CampaignDetail:
         "campaigns": (campaign,),
         "rows": (),
         "uncalled_count": 0,
-        "has_scale": True,
         "figures": CampaignFigures(called=nothing, collected=nothing, to_come=nothing, late=nothing, partly_count=0),
         "has_members": True,
         "currency": "EUR",

@@ -257,15 +257,14 @@ def test_payers_are_listed_by_name(app: Application) -> None:
 def test_a_sheet_after_a_payment_is_the_sheet_read_again(app: Application) -> None:
     members, heard = prepare_with_dues(app), list[Changes]()
     app.changes.subscribe(heard.append)
-    detail = app.dues.campaign_detail()
+    before = app.dues.season_list()
     pay(app, members["Caillou"], "300.00")
-    paid = app.dues.refresh_campaign_detail(detail, heard[-1].tables["due"])
-    assert paid.late != detail.late
-    again = app.dues.campaign_detail()
-    assert (paid.rows, paid.figures, paid.late) == (again.rows, again.figures, again.late)
+    paid = app.dues.refresh_season_list(before, heard[-1].tables["due"])
+    assert paid.totals.owed == before.totals.owed - 300
+    assert paid == app.dues.season_list()
+    assert paid.rows[0] is before.rows[0], "the other rows are not read again"
     app.undo()
-    back, again = app.dues.refresh_campaign_detail(paid, heard[-1].tables["due"]), app.dues.campaign_detail()
-    assert (back.rows, back.figures, back.late) == (again.rows, again.figures, again.late)
+    assert app.dues.refresh_season_list(paid, heard[-1].tables["due"]) == app.dues.season_list()
 
 
 def test_who_left_comes_after_the_members_who_may_pay(app: Application) -> None:

@@ -30,8 +30,8 @@ def _growing() -> set[str]:
 def test_a_record_and_a_payment_go_through_no_whole_table(demonstration: Path, tmp_path: Path) -> None:
     file = Path(shutil.copy(demonstration, tmp_path))
     app = open_association(file, Settings())
-    detail = app.dues.campaign_detail(None)
-    due = next(row for row in detail.rows if row.balance > 0)
+    detail = app.dues.season_list()
+    due = next(row.due for row in detail.rows if row.balance > 0)
     asked: dict[str, Any] = {}
     event.listen(app.store.engine, "before_cursor_execute", lambda *args: asked.setdefault(args[2], args[3]))
     app.overview.load_record(due.party_id)
@@ -39,7 +39,7 @@ def test_a_record_and_a_payment_go_through_no_whole_table(demonstration: Path, t
     app.dues.record_payment(
         RecordPayment(party_id=due.party_id, amount=due.balance, paid_on=detail.on, method=PaymentMethod.TRANSFER)
     )
-    app.dues.refresh_campaign_detail(detail, {due.id})
+    app.dues.refresh_season_list(detail, {due.id})
     app.close_without_backup()
     growing, walked = _growing(), {}
     with raw_connection(file) as connection:

@@ -54,17 +54,17 @@ class Screen:
 
     def settle(self) -> None:
         """Let every job end and every answer arrive."""
-        follow = self.page.campaign._selection_timer
+        follow = self.page.season._selection_timer
         self.qtbot.waitUntil(lambda: not follow.isActive() and not self.context.runner.pending())
         QApplication.processEvents()
         self.qtbot.waitUntil(lambda: not follow.isActive() and not self.context.runner.pending())
 
     def shown(self) -> list[str]:
-        return [row.name for row in self.page.campaign.list.model.shown_rows()]
+        return [row.name for row in self.page.season.list.model.shown_rows()]
 
     def select(self, name: str) -> None:
-        table = self.page.campaign.list.table
-        row = next(row for row in self.page.campaign.list.model.rows if row.name == name)
+        table = self.page.season.list.table
+        row = next(row for row in self.page.season.list.model.rows if row.name == name)
         table.select_id(row.id)
         self.settle()
 

@@ -257,7 +257,7 @@ def an_invoice(window: MainWindow) -> None:
     settle(window)
     page = window.current_page()
     assert isinstance(page, DuesPage)
-    menu = page.campaign.build_row_menu((page.campaign.list.table.current_row(),))
+    menu = page.season.build_row_menu((page.season.list.table.current_row(),))
     next(action for action in menu.actions() if action.text() == "Émettre la facture…").trigger()
 
 

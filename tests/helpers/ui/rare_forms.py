@@ -27,6 +27,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_gift_form,
     build_refund_form,
 )
+from secretariat.features.dues.ui.enrolment_forms import open_discount_dialog, open_enrolment_dialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.events.commands.tickets import RecordTicketPayment
 from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_payment_form
@@ -91,14 +92,15 @@ def _go_to(window: MainWindow, route: DuesRoute) -> Any:
 
 def _make_due_opener(verb: str, *, is_invoiced: bool = False) -> WindowAction:
     def opener(window: MainWindow) -> None:
-        view = _go_to(window, DuesRoute()).campaign
-        due = next(row for row in view.list.model.rows if row.balance and not row.paid and not row.is_cancelled)
+        view = _go_to(window, DuesRoute()).season
+        member = next(row for row in view.list.model.rows if row.balance and not row.paid and not row.is_cancelled)
         if is_invoiced:
             window.context.opened.service(InvoicesService).issue_invoices(
-                IssueInvoices(due_ids=(due.id,), taxation=next(iter(Taxation)))
+                IssueInvoices(due_ids=(member.due.id,), taxation=next(iter(Taxation)))
             )
             settle(window)
-        next(action for action in view.build_row_menu((due,)).actions() if action.text().startswith(verb)).trigger()
+        view.list.table.select_id(member.id)
+        next(action for action in view.build_row_menu((member,)).actions() if action.text().startswith(verb)).trigger()
 
     return opener
 
@@ -232,6 +234,10 @@ def open_grant_story(window: MainWindow) -> None:
 
 RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, paid": [(MarkPaidDialog, _mark_a_debtor_paid), (DepositSlipDialog, _date_a_deposit_slip)],
+    "dues, enrolment": [
+        (open_enrolment_dialog, _make_due_opener("Modifier l’inscription")),
+        (open_discount_dialog, _make_due_opener("Réduction")),
+    ],
     "dues, rare": [
         (build_follow_up_form, _with_values(_make_due_opener("Promesse"), is_disputed=True)),
         (build_cancel_due_form, _make_due_opener("Annuler la cotisation")),

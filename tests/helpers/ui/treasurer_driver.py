@@ -199,11 +199,11 @@ class Treasurer:
         return [texts(view.card.title), figures(view.card), " | ".join(rows), texts(view.list.footer.left)]
 
     def reads_campaign(self, year: int) -> list[str]:
-        """Return the totals (called, collected, upcoming, late), each due's balance and the footer."""
-        view = self.dues("Cotisations").campaign
+        """Return the totals (called, collected, owed, late), each due's balance and the footer."""
+        view = self.dues("Cotisations").season
         if not view.card.title.text().endswith(str(year)):
-            self.click(view.card.years)
-            self.pick(f"Campagne {year}")
+            self.click(view.card.seasons)
+            self.pick(str(year))
         return [figures(view.card), " | ".join(cells(view.list.model, "balance")), texts(view.list.footer.left)]
 
     def reads_payments(self) -> str:

@@ -4,7 +4,6 @@ from secretariat.features.dues.queries.campaigns import (
     build_campaign_row,
     load_campaign_detail,
     load_campaign_rows,
-    refresh_campaign_detail,
 )
 from secretariat.features.dues.queries.due_balances import (
     load_due_rows,

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
-from dataclasses import replace
+from collections.abc import Iterable
 from datetime import date
 
 from sqlalchemy import func, select
@@ -11,12 +10,12 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.features.association.queries import has_automatic_dues, load_currency
-from secretariat.features.dues.models import Campaign, Due, Scale
-from secretariat.features.dues.queries.due_balances import load_due_rows, load_unpaid_dues, load_year_dues
+from secretariat.features.dues.models import Campaign
+from secretariat.features.dues.queries.due_balances import load_year_dues
 from secretariat.features.dues.queries.dues_status import load_exempt_category_ids
 from secretariat.features.dues.queries.enrolments import is_not_enrolled
 from secretariat.features.dues.queries.rates import load_period
-from secretariat.features.dues.rows import CampaignDetail, CampaignFigures, CampaignRow, DueRow, DuesTotal, OverdueYear
+from secretariat.features.dues.rows import CampaignDetail, CampaignFigures, CampaignRow, DueRow, DuesTotal
 from secretariat.features.dues.rules import DuesOrigin, DuesStatus
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.models import Membership, Party
@@ -71,50 +70,31 @@ def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
 
 
 def load_campaign_detail(session: Session, year: int | None, on: date) -> CampaignDetail:
-    """Load the data of the campaign screen as of a date; by default a club's running season or the last call."""
+    """Load a campaign and its dues as of a date; by default a club's running season or the last call."""
     campaigns = load_campaign_rows(session)
     year = year or load_default_year(session, on)
     campaign = next((row for row in campaigns if row.year == year), None)
     rows = load_year_dues(session, campaign.year, on) if campaign else ()
-    overdue = tuple(row for row in load_unpaid_dues(session, on, Due.due_on <= on) if row.overdue)
     return CampaignDetail(
         campaign=campaign,
         campaigns=campaigns,
         figures=compute_campaign_figures(rows),
         rows=rows,
-        uncalled_count=count_uncalled_members(session, campaign, on)
-        if campaign and campaign.is_open and not campaign.is_automatic
-        else 0,
-        has_scale=session.scalar(select(Scale.id).limit(1)) is not None,
-        has_members=session.scalar(select(Membership.id).where(Membership.state == State.ACTIVE).limit(1)) is not None,
+        uncalled_count=count_uncalled_members(session, campaign, on),
+        has_members=has_active_members(session),
         currency=load_currency(session).code,
         on=on,
-        late=_sum_overdue_by_year(overdue),
-        overdue=overdue,
     )
 
 
-def refresh_campaign_detail(session: Session, detail: CampaignDetail, due_ids: Collection[int]) -> CampaignDetail:
-    """Return the campaign detail updated after payments, reloading only the given dues."""
-    reloaded = {row.id: row for row in load_due_rows(session, detail.on, Due.id.in_(due_ids))}
-    rows, figures = list(detail.rows), detail.figures
-    for index in [index for index, row in enumerate(rows) if row.id in reloaded]:
-        old_row, rows[index] = rows[index], reloaded[rows[index].id]
-        figures = figures.apply_change(compute_campaign_figures([old_row]), compute_campaign_figures([rows[index]]))
-    late = {row.id: row for row in detail.overdue} | reloaded
-    overdue = tuple(row for row in late.values() if row.overdue)
-    return replace(detail, rows=tuple(rows), figures=figures, overdue=overdue, late=_sum_overdue_by_year(overdue))
+def has_active_members(session: Session) -> bool:
+    return session.scalar(select(Membership.id).where(Membership.state == State.ACTIVE).limit(1)) is not None
 
 
-def _sum_overdue_by_year(overdue: Collection[DueRow]) -> tuple[OverdueYear, ...]:
-    return tuple(
-        OverdueYear(year=year, figure=compute_campaign_figures(row for row in overdue if row.year == year).late)
-        for year in sorted({row.year for row in overdue}, reverse=True)
-    )
-
-
-def count_uncalled_members(session: Session, campaign: CampaignRow, on: date) -> int:
-    """Count the active, non-exempt members that a campaign has not called as of a date."""
+def count_uncalled_members(session: Session, campaign: CampaignRow | None, on: date) -> int:
+    """Count the active, non-exempt members that an open call has left out as of a date; 0 without such a call."""
+    if campaign is None or not campaign.is_open or campaign.is_automatic:
+        return 0
     query = (
         select(func.count(Membership.id))
         .join(Party, Party.id == Membership.party_id)

@@ -1,10 +1,10 @@
-"""Load each member's rate and payments for one season."""
+"""Load what a season's members were asked, have paid and owe: the totals for every screen, and the list."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import date, timedelta
+from datetime import date
 from decimal import Decimal
 
 from sqlalchemy import select
@@ -12,25 +12,36 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import search_key
 from secretariat.features.association.queries import has_automatic_dues, load_currency
-from secretariat.features.dues.models import Campaign, Due
-from secretariat.features.dues.queries.campaigns import compute_campaign_figures, load_default_year
-from secretariat.features.dues.queries.due_balances import load_unpaid_dues, load_year_dues
-from secretariat.features.dues.queries.dues_status import load_exempt_category_ids
+from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity, Scale
+from secretariat.features.dues.queries.campaigns import (
+    compute_campaign_figures,
+    count_uncalled_members,
+    has_active_members,
+    load_campaign_rows,
+    load_default_year,
+)
+from secretariat.features.dues.queries.due_balances import load_due_rows, load_unpaid_dues, load_year_dues
 from secretariat.features.dues.queries.enrolment_plan import load_renewals
-from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
-from secretariat.features.dues.queries.season_prices import PlannedDue, SeasonTerms, load_season_terms
-from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
+from secretariat.features.dues.queries.enrolments import CURRENT_STATES, load_later_joiner_ids
+from secretariat.features.dues.queries.rates import (
+    find_open_next_season,
+    find_year_scale,
+    load_period,
+    load_season,
+)
+from secretariat.features.dues.queries.season_prices import PlannedDue, SeasonPrices, SeasonTerms, load_season_terms
+from secretariat.features.dues.queries.seasons import load_season_draft
 from secretariat.features.dues.rows import DueRow, DuesTotal
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow, SeasonTotals
+from secretariat.features.dues.rules.season_change import is_ending
 from secretariat.features.finance.queries.allocations import (
     load_credits,
 )
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.queries import select_current_memberships
-from secretariat.features.members.rules import ENDED, State
-
-_NEW_SEASON_NOTICE = timedelta(days=62)
+from secretariat.features.members.queries.dues_options import load_activity_names
+from secretariat.features.members.rules import ENDED
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,11 +91,11 @@ def _load_money(session: Session, year: int | None, on: date) -> _SeasonMoney:
         earlier_dues=load_unpaid_dues(session, on, is_earlier),
         next_dues=load_year_dues(session, year + 1, on),
         renewals=renewals,
-        credits=_load_credit_amounts(session, on),
+        credits=_load_credits(session, on),
     )
 
 
-def _load_credit_amounts(session: Session, on: date) -> dict[int, Decimal]:
+def _load_credits(session: Session, on: date) -> dict[int, Decimal]:
     """Load by party id the unused credit that was received up to a date."""
     return {
         party_id: sum((credit.amount for credit in credits if credit.paid_on <= on), ZERO)
@@ -93,92 +104,197 @@ def _load_credit_amounts(session: Session, on: date) -> dict[int, Decimal]:
 
 
 def load_season_list(session: Session, year: int | None, on: date) -> SeasonList:
-    """Load the season that starts in ``year``, by default the current one, as of a date.
+    """Load the members and the totals of a season, chosen as in :func:`load_season_totals`.
 
-    The current season lists all members and anyone who still owes dues; another one lists those who owed its dues.
+    It lists those who are enrolled and, unless it is over, those who are to renew or owe earlier dues.
     """
-    current = load_period(session, on)
-    period = current if year is None else load_period(session, date(year, 12, 31))
-    is_current = period == current
-    dues = [due for due in load_year_dues(session, period.year, on) if not due.is_cancelled]
-    if is_current:
-        dues += (due for due in load_unpaid_dues(session, on) if due.year < period.year)
-    dues_by_party: dict[int, list[DueRow]] = {}
-    for due in dues:
-        for party_id in due.party_ids:
-            dues_by_party.setdefault(party_id, []).append(due)
-    credits = _load_credits(session, on) if is_current else {}
-    unrenewed_ids = load_unrenewed_ids(session, on) if is_current else frozenset()
-    free_ids = load_exempt_category_ids(session, on)
-    priced_ids = {rate.category_id for rate in load_rates(session, period.starts_on)}
-    members = (
-        select_current_memberships(
-            Party.id, Party.name, Party.sort_key, Party.is_archived, Membership.state, Category.id, Category.name
-        )
-        .join(Party, Party.id == Membership.party_id)
-        .join(Category, Category.id == Membership.category_id)
-        .order_by(Party.sort_key, Party.id)
-    )
-    rows = []
-    for party_id, name, sort_key, is_archived, state, category_id, category in session.execute(members):
-        own = dues_by_party.get(party_id, [])
-        if not (own or (is_current and state in (State.ACTIVE, State.SUSPENDED) and not is_archived)):
-            continue
-        season_due = next((due for due in own if due.year == period.year), None)
-        held = [due for due in own if due.party_id == party_id]
-        credit, last_paid_on = credits.get(party_id, (ZERO, date.min))
-        is_recent_credit = season_due is not None or last_paid_on >= period.starts_on
-        paid = sum((due.paid for due in held if due.year == period.year), credit if is_recent_credit else ZERO)
-        rate = season_due.category if season_due else category
-        rows.append(
-            SeasonMemberRow(
-                id=party_id,
-                name=name,
-                sort_key=sort_key,
-                search_key=search_key(name, rate),
-                rate=rate,
-                due=season_due,
-                paid=paid,
-                balance=sum((due.balance for due in held), ZERO),
-                owed=sum((due.balance for due in own), ZERO),
-                owed_earlier=sum((due.balance for due in own if due.year < period.year), ZERO),
-                credit=credit,
-                shared_with=_list_other_names(season_due, party_id) if season_due else (),
-                is_free=season_due is None and category_id in free_ids,
-                lacks_rate=season_due is None and category_id not in free_ids and category_id not in priced_ids,
-                has_left=is_archived or state in ENDED,
-                has_not_renewed=party_id in unrenewed_ids,
-            )
-        )
+    money = _load_money(session, year, on)
+    period = load_season(session, money.terms.year)
+    running = load_period(session, on)
+    builder = _RowBuilder(session, money)
+    rows = tuple(builder.iter_rows())
+    activity_ids = {*builder.prices.activities, *(id_ for member in rows for id_ in member.activity_ids)}
     labels = {year_: text or str(year_) for year_, text in session.execute(select(Campaign.year, Campaign.label))}
+    has_any_dues = bool(labels)
+    labels |= {season.year: season.label for season in (period, running, find_open_next_season(session, on)) if season}
+    calls = tuple(campaign for campaign in load_campaign_rows(session) if not campaign.is_automatic)
+    call = next((campaign for campaign in calls if campaign.year == period.year), None)
     return SeasonList(
-        year=period.year,
-        label=period.label,
-        labels=dict(sorted((labels | {current.year: current.label}).items(), reverse=True)),
-        rows=tuple(rows),
-        has_rates=bool(priced_ids or dues),
+        period=period,
+        totals=money.compute_totals(),
+        rows=rows,
+        labels=dict(sorted(labels.items(), reverse=True)),
+        running_year=running.year,
+        rate_names=builder.rate_names,
+        activity_names={id_: name for id_, name in builder.activity_names.items() if id_ in activity_ids},
+        calls=calls,
+        call=call,
+        uncalled_count=count_uncalled_members(session, call, on),
+        has_members=has_active_members(session),
+        has_rates=session.scalar(select(Scale.id).limit(1)) is not None,
+        has_any_dues=has_any_dues,
         is_new_season_offered=_is_new_season_due(session, on),
-        currency=load_currency(session).code,
         on=on,
     )
 
 
-def _list_other_names(due: DueRow, party_id: int) -> tuple[str, ...]:
-    names = {due.party_id: due.name} | {member.party_id: member.name for member in due.covered if not member.has_left}
+def refresh_season_list(session: Session, season: SeasonList, due_ids: Collection[int]) -> SeasonList:
+    """Return a season's list after payments. If they went only to its dues, only those are read again."""
+    indexes = [index for index, member in enumerate(season.rows) if member.due and member.due.id in due_ids]
+    members = [season.rows[index] for index in indexes]
+    before = {member.due.id: member.due for member in members if member.due}
+    after = {due.id: due for due in load_due_rows(session, season.on, Due.id.in_(due_ids))}
+    is_payment_only = before.keys() == after.keys() == set(due_ids)
+    has_cancellation = any(due.is_cancelled for due in (*before.values(), *after.values()))
+    # A credit can be used or taken back without its own record changing.
+    has_new_credit = not season.is_over and sum(_load_credits(session, season.on).values()) != season.totals.credit
+    if not is_payment_only or has_cancellation or has_new_credit:
+        return load_season_list(session, season.year, season.on)
+    rows = list(season.rows)
+    for index, member in zip(indexes, members, strict=True):
+        assert member.due is not None
+        old = member.due
+        new = after[old.id]
+        rows[index] = replace(member, due=new)
+        if new.party_id == member.id:
+            rows[index] = replace(
+                rows[index],
+                asked=member.asked + new.called - old.called,
+                paid=member.paid + new.paid - old.paid,
+                balance=member.balance + new.balance - old.balance,
+            )
+    figures = season.totals.figures.apply_change(
+        compute_campaign_figures(before.values()), compute_campaign_figures(after.values())
+    )
+    return replace(season, rows=tuple(rows), totals=replace(season.totals, figures=figures))
+
+
+class _RowBuilder:
+    """Build one row per member from the money of a season."""
+
+    def __init__(self, session: Session, money: _SeasonMoney) -> None:
+        self._session = session
+        self._money = money
+        self.prices = SeasonPrices(session, money.terms)
+        self.rate_names = dict(session.execute(select(Category.id, Category.name).order_by(Category.position)).all())
+        self.activity_names = load_activity_names(session)
+        self._dues = _group_by_party(money.dues)
+        self._earlier_dues = _group_by_party(money.earlier_dues)
+        of_season = Enrolment.year == money.terms.year
+        enrolments = session.execute(
+            select(Enrolment.party_id, Enrolment.category_id, Enrolment.due_id).where(of_season)
+        )
+        self._enrolments = {enrolment.party_id: enrolment for enrolment in enrolments}
+        has_discount = Enrolment.discount_percent.is_not(None) | Enrolment.discount_amount.is_not(None)
+        discounted = session.scalars(select(Enrolment).where(of_season, has_discount))
+        self._discounts = {enrolment.party_id: enrolment.discount for enrolment in discounted}
+        self._activity_ids: dict[int, list[int]] = {}
+        links = select(Enrolment.party_id, EnrolmentActivity.activity_id).join(EnrolmentActivity).where(of_season)
+        for party_id, activity_id in session.execute(links):
+            self._activity_ids.setdefault(party_id, []).append(activity_id)
+
+    def iter_rows(self) -> Iterator[SeasonMemberRow]:
+        """Yield the rows by name. A club also lists its members who pay nothing, or whose rate has no price."""
+        terms = self._money.terms
+        listed_ids = {*self._dues, *self._earlier_dues, *self._money.renewals}
+        is_club = has_automatic_dues(self._session)
+        if is_club:
+            listed_ids.update(self._enrolments)
+        lists_everybody = is_club and terms.starts_on <= terms.today <= terms.ends_on
+        later_ids = load_later_joiner_ids(self._session, terms.year) if lists_everybody else ()
+        columns = (Party.id, Party.name, Party.sort_key, Party.is_archived, Membership.state, Membership.category_id)
+        query = select_current_memberships(*columns).join(Party, Party.id == Membership.party_id)
+        members = self._session.execute(query.order_by(Party.sort_key, Party.id))
+        for party_id, name, sort_key, is_archived, state, category_id in members:
+            is_current = state in CURRENT_STATES and not is_archived and party_id not in later_ids
+            if party_id in listed_ids or (lists_everybody and is_current):
+                yield self._build_row(party_id, name, sort_key, category_id, has_left=is_archived or state in ENDED)
+
+    def _build_row(
+        self, party_id: int, name: str, sort_key: str, category_id: int, *, has_left: bool
+    ) -> SeasonMemberRow:
+        due = self._find_due(party_id)
+        enrolment = self._enrolments.get(party_id)
+        renewal = self._money.renewals.get(party_id)
+        activity_ids = self._activity_ids.get(party_id, [])
+        discount = self._discounts.get(party_id)
+        if enrolment is not None:
+            category_id = enrolment.category_id
+        elif renewal is not None:
+            member = renewal.enrollees[renewal.party_ids.index(party_id)]
+            activity_ids = list(member.activities)
+            discount = member.discount
+        activities = [text for id_, text in self.activity_names.items() if id_ in activity_ids]
+        rate = " + ".join((self.rate_names[category_id], *activities))
+        held = [row for row in self._dues.get(party_id, ()) if row.party_id == party_id and not row.is_cancelled]
+        earlier = self._earlier_dues.get(party_id, ())
+        return SeasonMemberRow(
+            id=party_id,
+            name=name,
+            sort_key=sort_key,
+            search_key=_build_search_key(name, rate, due),
+            category_id=category_id,
+            rate=rate,
+            activity_ids=tuple(activity_ids),
+            discount=discount,
+            due=due,
+            shared_with=_list_other_names(party_id, due, renewal),
+            renewal_year=renewal.year if renewal else None,
+            is_enrolled=enrolment is not None and not (due and due.is_cancelled),
+            lacks_rate=due is None and category_id not in self.prices.lines,
+            has_left=has_left,
+            asked=sum((row.called for row in held), ZERO),
+            paid=sum((row.paid for row in held), ZERO),
+            balance=sum((row.balance for row in held), ZERO),
+            expected=renewal.owed if renewal and renewal.party_id == party_id else ZERO,
+            earlier=sum((row.balance for row in earlier if row.party_id == party_id), ZERO),
+            credit=self._money.credits.get(party_id, ZERO),
+            owed_earlier=sum((row.balance for row in earlier), ZERO),
+            is_late_earlier=any(row.overdue for row in earlier),
+        )
+
+    def _find_due(self, party_id: int) -> DueRow | None:
+        """Return a member's due for the season; a cancelled one only if nothing has taken its place."""
+        dues = self._dues.get(party_id, [])
+        if standing := [due for due in dues if not due.is_cancelled]:
+            return max(standing, key=lambda due: due.balance)
+        if party_id in self._enrolments:
+            return next((due for due in dues if due.id == self._enrolments[party_id].due_id), None)
+        if not dues or party_id in self._money.renewals:
+            return None
+        return dues[-1]
+
+
+def _group_by_party(dues: Iterable[DueRow]) -> dict[int, list[DueRow]]:
+    by_party: dict[int, list[DueRow]] = {}
+    for due in dues:
+        for party_id in due.party_ids:
+            by_party.setdefault(party_id, []).append(due)
+    return by_party
+
+
+def _build_search_key(name: str, rate: str, due: DueRow | None) -> str:
+    if due is None:
+        return search_key(name, rate)
+    if due.covered or due.category != rate:
+        return search_key(name, rate, due.reference, due.invoice)
+    return due.search_key
+
+
+def _list_other_names(party_id: int, due: DueRow | None, renewal: PlannedDue | None) -> tuple[str, ...]:
+    """List those who share a member's due, or would share it once she has renewed."""
+    if renewal is not None:
+        names = {member.party_id: member.name for member in (renewal.holder, *renewal.enrollees)}
+    elif due is not None and due.covered:
+        names = {due.party_id: due.name}
+        names |= {member.party_id: member.name for member in due.covered if not member.has_left}
+    else:
+        return ()
     return tuple(name for id_, name in names.items() if id_ != party_id)
-
-
-def _load_credits(session: Session, on: date) -> dict[int, tuple[Decimal, date]]:
-    """Load by party id the unused credit, with the date of the latest payment that it comes from."""
-    return {
-        party_id: (sum((credit.amount for credit in received), ZERO), received[-1].paid_on)
-        for party_id, credits in load_credits(session).items()
-        if (received := [credit for credit in credits if credit.paid_on <= on])
-    }
 
 
 def _is_new_season_due(session: Session, on: date) -> bool:
     """Return whether a season is about to begin, or began recently, and nobody has confirmed its rates."""
-    period = load_season_draft(session, on).period
-    scale = find_year_scale(session, period)
-    return period.starts_on - on <= _NEW_SEASON_NOTICE and scale is not None and scale.effective_on < period.starts_on
+    draft = load_season_draft(session, on)
+    scale = find_year_scale(session, draft.period)
+    return is_ending(draft.previous.ends_on, on) and scale is not None and scale.effective_on < draft.period.starts_on

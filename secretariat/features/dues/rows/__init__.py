@@ -211,31 +211,17 @@ class CampaignFigures:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class OverdueYear:
-    """Hold the overdue total of one year, reminded or not; see ``DebtsDetail`` for the debtors to remind."""
-
-    year: int
-    figure: DuesTotal
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class CampaignDetail:
-    """Hold the data of the campaign screen as of a date; ``campaign`` is None if there is none.
-
-    ``late`` totals the ``overdue`` dues of every year, latest first, since a new campaign does not clear old debts.
-    """
+    """Hold a campaign and its dues as of a date; ``campaign`` is None if there is none."""
 
     campaign: CampaignRow | None
     campaigns: tuple[CampaignRow, ...]
     figures: CampaignFigures
     rows: tuple[DueRow, ...]
     uncalled_count: int
-    has_scale: bool
     has_members: bool
     currency: str
     on: date
-    late: tuple[OverdueYear, ...] = ()
-    overdue: tuple[DueRow, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

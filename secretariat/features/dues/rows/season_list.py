@@ -1,4 +1,4 @@
-"""Define the list of members and payments for one season, in an association of persons."""
+"""Define the list of members and payments for one season, and its totals."""
 
 from __future__ import annotations
 
@@ -7,62 +7,109 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.features.dues.rows import CampaignFigures, DueRow, DuesTotal
+from secretariat.features.association.rules.quorum_and_statutory_dates import MembershipPeriod
+from secretariat.features.dues.rows import CampaignFigures, CampaignRow, DueRow, DuesTotal
 from secretariat.features.finance.rules import ZERO
+from secretariat.features.members.rules.discounts import Discount
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SeasonMemberRow:
-    """Hold a member's dues for a season; ``id`` is the party id.
-
-    A household's amounts are in ``paid`` and ``balance`` of one member only, so that the columns add up, but in
-    ``owed`` of all. ``paid`` includes ``credit``. For the current season, ``balance`` and ``owed`` include
-    ``owed_earlier``, which is left from earlier seasons.
-    """
+    """Hold a member's enrolment for a season, or what renewing would give; ``id`` is the party id."""
 
     id: int
     name: str
     sort_key: str
     search_key: str
-    rate: str
+    category_id: int
+    rate: str  # with the activities: « Enfant + Piano »
+    activity_ids: tuple[int, ...]
+    discount: Discount | None
     due: DueRow | None
-    paid: Decimal
-    balance: Decimal
-    owed: Decimal
-    owed_earlier: Decimal
-    credit: Decimal
     shared_with: tuple[str, ...]
-    is_free: bool
+    renewal_year: int | None  # set if she is to renew
+    is_enrolled: bool
     lacks_rate: bool
     has_left: bool
-    has_not_renewed: bool
+
+    # A household's amounts are on one member's row only, so that the columns add up.
+    asked: Decimal
+    paid: Decimal
+    balance: Decimal
+    expected: Decimal
+    earlier: Decimal
+    credit: Decimal
+
+    # These are the same for all who share a due.
+    owed_earlier: Decimal
+    is_late_earlier: bool
+
+    @property
+    def owed(self) -> Decimal:
+        """Return what she, or her household, still owes for the season."""
+        return ZERO if self.due is None else self.due.balance
 
     @property
     def has_paid(self) -> bool:
         """Return whether anything was received for the season's due."""
         return self.due is not None and self.due.paid > 0
 
+    @property
+    def is_late(self) -> bool:
+        return self.due is not None and self.due.overdue > 0
+
+    @property
+    def can_be_reminded(self) -> bool:
+        return self.is_late or self.is_late_earlier
+
+    @property
+    def is_cancelled(self) -> bool:
+        return self.due is not None and self.due.is_cancelled
+
+    @property
+    def is_to_renew(self) -> bool:
+        return self.renewal_year is not None
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SeasonList:
     """Hold the members of a season as of a date; ``labels`` names all seasons by starting year, latest first."""
 
-    year: int
-    label: str
-    labels: Mapping[int, str]
+    period: MembershipPeriod
+    totals: SeasonTotals
     rows: tuple[SeasonMemberRow, ...]
+    labels: Mapping[int, str]
+    running_year: int
+    rate_names: Mapping[int, str]
+    activity_names: Mapping[int, str]  # those offered or taken in the season
+    calls: tuple[CampaignRow, ...]  # latest first
+    call: CampaignRow | None  # that of this season
+    uncalled_count: int
+    has_members: bool
     has_rates: bool
+    has_any_dues: bool  # in any season
     is_new_season_offered: bool
-    currency: str
     on: date
 
     @property
-    def received(self) -> Decimal:
-        return sum((row.paid for row in self.rows), ZERO)
+    def year(self) -> int:
+        return self.totals.year
 
     @property
-    def owed(self) -> Decimal:
-        return sum((row.balance for row in self.rows), ZERO)
+    def label(self) -> str:
+        return self.totals.label
+
+    @property
+    def currency(self) -> str:
+        return self.totals.currency
+
+    @property
+    def is_over(self) -> bool:
+        return self.year < self.running_year
+
+    def list_credit_holders(self) -> list[SeasonMemberRow]:
+        """List the members to renew whose credit would go to their due."""
+        return [member for member in self.rows if member.credit and member.is_to_renew]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

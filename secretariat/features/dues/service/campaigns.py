@@ -23,10 +23,13 @@ from secretariat.features.dues.models import Campaign, Due, Enrolment, Scale
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan
 from secretariat.features.dues.queries.letter_recipients_and_staleness import load_reminders_stamp
+from secretariat.features.dues.queries.rates import load_period
+from secretariat.features.dues.queries.season_list import refresh_season_list
 from secretariat.features.dues.queries.season_prices import SeasonTerms
 from secretariat.features.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
 from secretariat.features.dues.rules import MIN_PAYMENT_TERM, DuesOrigin, Prorata
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
+from secretariat.features.dues.rules.season_change import is_ending
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolling import enrol
 from secretariat.features.finance.rules import LATEST
@@ -52,7 +55,7 @@ class ConcurrentRemindersError(UserError):
 class CampaignActions(BaseService):
     """Create, extend and close dues campaigns."""
 
-    refresh_campaign_detail = query_method(queries.refresh_campaign_detail)
+    refresh_season_list = query_method(refresh_season_list)
 
     def campaign_detail(self, year: int | None = None, on: date | None = None) -> CampaignDetail:
         """Load the campaign of a year (default: the latest) as of a date (default: today)."""
@@ -93,6 +96,25 @@ class CampaignActions(BaseService):
                 scales=scales,
                 currency=load_currency(session).code,
             )
+
+    def campaign_drafts(self, year: int | None = None) -> list[CampaignDraft]:
+        """Return the drafts of the years that can be called, the proposed one first.
+
+        That is ``year``, or else the running year, or the next during its last months. Raises
+        ``YearAlreadyCalledError`` if all were called.
+        """
+        with self._store.read() as unit:
+            today = self._today(unit)
+            running = load_period(unit.session, today)
+            campaigns = queries.load_campaign_rows(unit.session)
+        if year is None:
+            year = running.year + 1 if is_ending(running.ends_on, today) else running.year
+        called_years = {campaign.year for campaign in campaigns}
+        years = dict.fromkeys((year, running.year, running.year + 1))
+        drafts = [self.campaign_draft(each) for each in years if each not in called_years]
+        if not drafts:
+            raise _build_already_called_error(campaigns[0])
+        return drafts
 
     def preview_campaign(self, command: CallDues) -> CampaignPreview:
         """Compute the totals that a campaign would call and the members left out, without saving."""

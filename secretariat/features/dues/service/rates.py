@@ -89,7 +89,7 @@ class RateActions(BaseService):
             return load_season_totals(unit.session, year, self._today(unit))
 
     def season_list(self, year: int | None = None) -> SeasonList:
-        """Load each member's rate and payments for the season that starts in ``year``, by default the running one."""
+        """Load each member's enrolment and payments for a season, chosen as in :meth:`season_totals`."""
         with self._store.read() as unit:
             return load_season_list(unit.session, year, self._today(unit))
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -18,7 +18,8 @@ from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
-from secretariat.features.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
+from secretariat.features.dues.rows import CampaignDraft, CampaignPreview, CampaignRow
+from secretariat.features.dues.rows.season_list import SeasonList
 from secretariat.features.dues.rules import MIN_PAYMENT_TERM
 from secretariat.features.dues.text.income_forecast import list_prorata_options
 from secretariat.ui.actions import act
@@ -261,15 +262,16 @@ class RequestDuesDialog(ModalDialog):
 
 
 class RequestAnnualDuesDialog(RequestDuesDialog):
-    """Call the dues of the next year."""
+    """Call the dues of one of the years of ``drafts``, by default the first."""
 
-    def __init__(self, parent: QWidget | None, context: UiContext, draft: CampaignDraft) -> None:
-        subtitle = _(
-            "From {starts_on} to {ends_on}", starts_on=format_date(draft.starts_on), ends_on=format_date(draft.ends_on)
-        )
-        super().__init__(parent, context, _("Request the {year} dues", year=draft.label), subtitle)
-        self._draft = draft
+    def __init__(self, parent: QWidget | None, context: UiContext, drafts: Sequence[CampaignDraft]) -> None:
+        draft = drafts[0]
+        super().__init__(parent, context, _("Request the {year} dues", year=draft.label), "")
+        self._drafts = {each.year: each for each in drafts}
         form = self.form
+        self.year = ComboField(sorted((each.year, each.label) for each in drafts))
+        self.year.set_value(draft.year)
+        form.add("year", _("Year"), self.year)
         self.add_date_fields(draft.called_on, draft.due_on)
         self.early_call_note = label("", "small", wrap=True)
         form.add_widget(self.early_call_note)
@@ -281,6 +283,7 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
         self._offer_prorata(0)
         scales.currentIndexChanged.connect(self._offer_prorata)
         form.set_values({"scale_id": draft.scale_id, "prorata": draft.prorata})
+        self.year.currentIndexChanged.connect(self._follow_year)
         dues = context.opened.dues
         self.build(
             RequestDuesHandlers(command=self._build_command, preview=dues.preview_campaign, execute=dues.call_dues),
@@ -293,6 +296,21 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
         self._prorata.set_options(list_prorata_options(scales[scale_index] if scales else None))
         if self._prorata.value() is None:
             self._prorata.setCurrentIndex(0)
+
+    @property
+    def _draft(self) -> CampaignDraft:
+        return self._drafts[self.year.value()]
+
+    def _follow_year(self) -> None:
+        if self.year.value() is None:  # a saved draft named a year that has been called since
+            self.year.set_value(next(iter(self._drafts)))
+        draft = self._draft
+        self.title.setText(_("Request the {year} dues", year=draft.label))
+        self.form.set_values({"due_on": draft.due_on, "scale_id": draft.scale_id, "prorata": draft.prorata})
+        self._update_early_call_note()
+        # The amounts on screen are those of the other year.
+        self._preview = None
+        self._preview_timer.start()
 
     def _update_early_call_note(self) -> None:
         draft, day = self._draft, self.form.values()["called_on"]
@@ -346,40 +364,39 @@ class RequestMissingDuesDialog(RequestDuesDialog):
 
 
 class CampaignController(QObject):
-    """Run actions on the displayed campaign, ``detail``.
+    """Run actions on the call of the displayed ``season``.
 
-    Emits ``scale_requested`` if a scale must be created first, and ``called`` once a new campaign exists and should be
-    shown.
+    Emits ``scale_requested`` if a scale must be created first, and ``called`` with the year of a new call.
     """
 
     scale_requested = Signal()
-    called = Signal()
+    called = Signal(int)
 
     def __init__(self, context: UiContext, view: QWidget) -> None:
         super().__init__(view)
         self._context, self._view = context, view
         self._app = context.opened
-        self.detail: CampaignDetail | None = None
+        self.season: SeasonList | None = None
 
     @needs(Permission.MONEY)
-    def call_year(self) -> None:
-        """Open the dialog that calls the next year's dues."""
+    def call_year(self, year: int | None = None) -> None:
+        """Open the dialog that calls dues, on ``year`` if one is given."""
         app = self._app
-        act(self._context, lambda _progress: app.dues.campaign_draft(), on_done=self._show_call, owner=self)
+        act(self._context, lambda _progress: app.dues.campaign_drafts(year), on_done=self._show_call, owner=self)
 
-    def _show_call(self, draft: CampaignDraft) -> None:
-        if draft.scale_id is None:
+    def _show_call(self, drafts: Sequence[CampaignDraft]) -> None:
+        if drafts[0].scale_id is None:
             self.scale_requested.emit()
             return
-        dialog = RequestAnnualDuesDialog(self._view, self._context, draft)
-        dialog.accepted.connect(self.called)
+        dialog = RequestAnnualDuesDialog(self._view, self._context, drafts)
+        dialog.accepted.connect(lambda: self.called.emit(dialog.year.value()))
         self._open_dialog(dialog)
 
     @needs(Permission.MONEY)
     def call_missing(self) -> None:
         """Open the dialog that calls dues from the members not called yet."""
-        if self.detail is not None and self.detail.campaign is not None:
-            self._open_dialog(RequestMissingDuesDialog(self._view, self._context, self.detail.campaign, self.detail.on))
+        if self.season is not None and self.season.call is not None:
+            self._open_dialog(RequestMissingDuesDialog(self._view, self._context, self.season.call, self.season.on))
 
     def _open_dialog(self, dialog: RequestDuesDialog) -> None:
         dialog.member_requested.connect(lambda party_id: self._context.go_to(MemberRoute(party_id)))
@@ -388,10 +405,10 @@ class CampaignController(QObject):
     @needs(Permission.MONEY)
     def close_year(self) -> None:
         """Ask for confirmation, then close the campaign."""
-        campaign = self.detail.campaign if self.detail is not None else None
-        if campaign is None or self.detail is None:
+        campaign = self.season.call if self.season is not None else None
+        if campaign is None or self.season is None:
             return
-        figures = self.detail.figures
+        figures = self.season.totals.figures
         warning = ngettext(
             "{count} due is still owed and can be paid after the closing.",
             "{count} dues are still owed and can be paid after the closing.",
@@ -407,8 +424,8 @@ class CampaignController(QObject):
     @needs(Permission.MONEY)
     def mark_sent(self) -> None:
         """Mark the campaign's calls for dues as sent today."""
-        campaign = self.detail.campaign if self.detail is not None else None
-        if campaign is not None and self.detail is not None:
+        campaign = self.season.call if self.season is not None else None
+        if campaign is not None and self.season is not None:
             app = self._app
-            command = MarkCallsSent(id=campaign.id, version=campaign.version, sent_on=self.detail.on)
+            command = MarkCallsSent(id=campaign.id, version=campaign.version, sent_on=self.season.on)
             act(self._context, lambda _progress: app.dues.mark_calls_sent(command), owner=self)

@@ -630,7 +630,6 @@ class DebtsView(QWidget):
         """Return the controller of the payment panel, creating it on first use."""
         controller = PaymentPanelController(self._context, self)
         add_page(self._record, controller.panel)
-        controller.panel.set_tasks(())
         controller.panel.closed.connect(self._back_to_list)
         controller.done.connect(self._back_to_list)
         return controller

@@ -1,8 +1,7 @@
-"""Define the table columns and status texts of dues and payments."""
+"""Define the table columns and status texts of payments, and what the list of dues shares with them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
 from datetime import date
 from decimal import Decimal
 
@@ -10,12 +9,9 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import (
     format_money,
     format_short_date,
-    format_short_day_month,
     format_short_money,
 )
-from secretariat.features.dues.rows import DueRow, PaymentRow, format_due_status
-from secretariat.features.dues.rules import DuesStatus
-from secretariat.features.dues.rules.scale_brackets import format_bracket
+from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.text import (
     PAYMENT_METHOD_LABELS,
     describe_payment_cancellation,
@@ -23,58 +19,8 @@ from secretariat.features.dues.text import (
     format_debt_names,
     format_payment_reversal,
 )
-from secretariat.features.finance.rules import ZERO, PaymentReversal
+from secretariat.features.finance.rules import PaymentReversal
 from secretariat.ui.widgets.table_column import TableColumn
-
-_TONES: Mapping[DuesStatus, tuple[str, str]] = {
-    DuesStatus.UP_TO_DATE: ("ok", "done"),
-    DuesStatus.PARTLY: ("warn", "part"),
-    DuesStatus.DUE: ("info", "wait"),
-    DuesStatus.LATE: ("bad", "act"),
-    DuesStatus.EXEMPT: ("neutral", "none"),
-    DuesStatus.NOT_CALLED: ("neutral", "none"),
-}
-
-
-def format_due_totals(rows: Iterable[DueRow], currency_code: str) -> tuple[str, str, str]:
-    """Format the called, received and remaining totals of some dues."""
-    called = paid = left = ZERO
-    for row in rows:
-        called += ZERO if row.is_cancelled else row.called
-        paid += row.paid
-        left += row.balance
-    return (
-        _("requested {amount}", amount=format_money(called, currency_code)),
-        _("received {amount}", amount=format_money(paid, currency_code)),
-        _("left {amount}", amount=format_money(left, currency_code)),
-    )
-
-
-def get_due_tone(row: DueRow) -> str:
-    """Return the colour tone of a due's status badge."""
-    return "neutral" if row.is_cancelled else _TONES[row.standing][0]
-
-
-def get_due_sign(row: DueRow) -> str:
-    """Return the symbol name of a due's status badge."""
-    return "none" if row.is_cancelled else _TONES[row.standing][1]
-
-
-def format_due_follow_up(row: DueRow, today: date) -> str:
-    """Format the latest event of a due, such as « Promesse · 30 juin » or « Appel · 4 janv. »."""
-    if row.is_cancelled:
-        return row.reason
-    if row.balance > 0 and row.is_disputed:
-        return _("Disputed")
-    if row.balance > 0 and row.promised_on is not None:
-        return _("Promise · {day}", day=format_short_day_month(row.promised_on, today))
-    if row.balance > 0 and row.reminded_on is not None and row.reminded_on >= (row.last_paid_on or row.reminded_on):
-        return _("Reminder · {day}", day=format_short_day_month(row.reminded_on, today))
-    if row.last_paid_on is not None:
-        return _("Received · {day}", day=format_short_day_month(row.last_paid_on, today))
-    if row.last_sent_on is None:
-        return _("Calculated · {day}", day=format_short_day_month(row.called_on, today))
-    return _("Request · {day}", day=format_short_day_month(row.last_sent_on, today))
 
 
 def format_nonzero_amount(amount: Decimal, currency: str) -> str:
@@ -88,102 +34,6 @@ class DuesColumnContext:
     def __init__(self) -> None:
         self.currency = "EUR"
         self.today = date.min
-
-
-def build_due_columns(context: DuesColumnContext, *, has_invoices: bool) -> tuple[TableColumn, ...]:
-    """Build the columns of the table of a campaign's dues."""
-
-    def format_amount(value: Decimal) -> str:
-        return format_nonzero_amount(value, context.currency)
-
-    def late_tone(row: DueRow) -> str:
-        return "bad" if row.standing is DuesStatus.LATE and not row.is_cancelled else "text"
-
-    invoice = TableColumn(key="invoice", title=lambda: _("Invoice"), width=128, kind="muted", is_hidden=True)
-    return (
-        TableColumn(
-            key="name",
-            title=lambda: _("Member"),
-            sort=lambda row: row.sort_key,
-            kind="strong",
-            width=184,
-            min_width=150,
-            stretch=1,
-        ),
-        TableColumn(key="number", title=lambda: _("N°"), width=64, kind="muted", is_hidden=True),
-        TableColumn(key="reference", title=lambda: _("Reference"), width=128, kind="muted"),
-        *([invoice] if has_invoices else []),
-        TableColumn(key="category", title=lambda: _("Category"), width=120, kind="muted", is_hidden=True),
-        TableColumn(
-            key="bracket",
-            title=lambda: _("Bracket"),
-            text=lambda row: format_bracket(row.bracket),
-            sort=lambda row: row.headcount,
-            width=66,
-            kind="muted",
-        ),
-        TableColumn(
-            key="headcount",
-            title=lambda: _("Headcount"),
-            text=lambda row: "" if row.headcount is None else str(row.headcount),
-            value=lambda row: row.headcount,
-            width=76,
-            kind="number",
-            is_hidden=True,
-        ),
-        TableColumn(
-            key="called",
-            title=lambda: pgettext("dues", "Requested"),
-            text=lambda row: format_short_money(row.called, context.currency),
-            value=lambda row: row.called,
-            width=88,
-            kind="amount",
-        ),
-        TableColumn(
-            key="paid",
-            title=lambda: pgettext("dues", "Received"),
-            text=lambda row: format_amount(row.paid),
-            value=lambda row: row.paid,
-            width=88,
-            kind="amount",
-        ),
-        TableColumn(
-            key="balance",
-            title=lambda: pgettext("dues", "Left"),
-            text=lambda row: format_amount(row.balance),
-            value=lambda row: row.balance,
-            width=88,
-            kind="amount",
-            tone=late_tone,
-        ),
-        TableColumn(
-            key="due_on",
-            title=lambda: _("Due date"),
-            text=lambda row: format_short_date(row.due_on),
-            value=lambda row: row.due_on,
-            width=94,
-            tone=late_tone,
-            is_hidden=True,
-        ),
-        TableColumn(
-            key="state",
-            title=lambda: pgettext("dues", "State"),
-            text=format_due_status,
-            width=98,
-            kind="pill",
-            tone=get_due_tone,
-            sign=get_due_sign,
-            sort=lambda row: (list(DuesStatus).index(row.standing), row.is_cancelled),
-        ),
-        TableColumn(
-            key="follow_up",
-            title=lambda: _("Follow-up"),
-            text=lambda row: format_due_follow_up(row, context.today),
-            sort=lambda row: row.promised_on or row.last_paid_on or row.called_on,
-            width=142,
-            kind="muted",
-        ),
-    )
 
 
 def get_displayed_amount(row: PaymentRow) -> Decimal:

@@ -1,6 +1,6 @@
-"""Show the dues sub-tabs of « Cotisations »: debts, campaign, payments and scales.
+"""Show the dues sub-tabs of « Cotisations »: debts, the season's list, payments and scales.
 
-An association of persons has the season's list instead of the first two, and plain rates instead of the scales.
+An association of persons has no sub-tab of debts, and plain rates instead of the scales.
 """
 
 from __future__ import annotations
@@ -12,21 +12,16 @@ from typing import TypeVar
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
 from secretariat.core.roles import Permission
-from secretariat.core.routes import DuesRoute, NewPaymentRoute, PaymentsRoute, Route
+from secretariat.core.routes import NewPaymentRoute, PaymentsRoute, Route
 from secretariat.features.dues.routes import (
     BouncedPaymentRoute,
-    CallMissingDuesRoute,
-    CampaignYearRoute,
     CollectReceivableRoute,
     DuesScalesRoute,
     HeadcountsRoute,
     LateDuesRoute,
-    MemberDuesRoute,
-    NewCampaignRoute,
     NewDepositSlipRoute,
     PaymentRoute,
 )
-from secretariat.features.dues.ui.campaign_view import CampaignView
 from secretariat.features.dues.ui.debts_view import DebtsView
 from secretariat.features.dues.ui.headcounts_view import HeadcountsView
 from secretariat.features.dues.ui.payment_batch import PaymentBatchView
@@ -40,9 +35,9 @@ from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import add_page, column
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
-_ListView = DebtsView | CampaignView | SeasonView | PaymentsView | HeadcountsView
+_ListView = DebtsView | SeasonView | PaymentsView | HeadcountsView
 _SubView = _ListView | ScaleView | RatesView | PaymentBatchView
-V = TypeVar("V", DebtsView, CampaignView, SeasonView, PaymentsView, ScaleView)
+V = TypeVar("V", DebtsView, SeasonView, PaymentsView, ScaleView)
 
 
 class DuesPage(Page):
@@ -70,21 +65,9 @@ class DuesPage(Page):
         self._stack.setCurrentWidget(self._get_current_view())
 
     @cached_property
-    def campaign(self) -> CampaignView:
-        """Return the view of one year's dues."""
-        view = CampaignView(self.context)
-        view.scale_requested.connect(lambda: self.show_subtab("scale"))
-        view.card.export_requested.connect(self.export_rows)
-        view.card.print_requested.connect(self.print_rows)
-        return self._add_view("campaign", view)
-
-    @cached_property
     def season(self) -> SeasonView:
-        """Return the list of members and what they paid, for an association of persons."""
-        view = SeasonView(self.context)
-        view.export_requested.connect(self.export_rows)
-        view.print_requested.connect(self.print_rows)
-        return self._add_view("season", view)
+        """Return the list of a season's members and what they paid."""
+        return self._add_view("season", SeasonView(self))
 
     @cached_property
     def rates(self) -> RatesView:
@@ -171,7 +154,7 @@ class DuesPage(Page):
     @needs(Permission.MONEY)
     def edit_record(self) -> None:
         """Edit the selected record of the current view; for a payment, change its member."""
-        if isinstance(view := self._get_current_view(), (DebtsView, CampaignView, SeasonView, PaymentBatchView)):
+        if isinstance(view := self._get_current_view(), (DebtsView, SeasonView, PaymentBatchView)):
             view.edit_record()
         elif isinstance(view, PaymentsView):
             view.assign_current()
@@ -204,8 +187,6 @@ class DuesPage(Page):
         match route:
             case HeadcountsRoute():
                 self.headcounts.live.call_when_loaded(self.headcounts.new_record)
-            case CampaignYearRoute(year):
-                self.campaign.show_year(year)
             case PaymentRoute(int(shown_id)):
                 self._leave_batch()
                 self.payments.list.clear_filters()
@@ -222,17 +203,8 @@ class DuesPage(Page):
             case LateDuesRoute():
                 self.debts.list.clear_filters()
                 self.debts.live.call_when_loaded(self.debts.list.table.setFocus)
-            case MemberDuesRoute(party_id):
-                self.campaign.live.call_when_loaded(lambda: self.campaign.show_record(party_id))
-            case NewPaymentRoute(int(payer_id)):
-                self.campaign.live.call_when_loaded(lambda: self.campaign.enter_payment(payer_id))
-            case NewCampaignRoute():
-                self.campaign.year_actions.call_year()
-            case CallMissingDuesRoute():
-                self.campaign.show_year(None)
-                self.campaign.live.call_when_loaded(self.campaign.year_actions.call_missing)
-            case DuesRoute() if route == DuesRoute():
-                self.campaign.show_year(None)
+            case _ if self.subtab == "dues":
+                self.season.go_to(route)
 
     def _get_tab_key(self, route: Route) -> str:
         match route:
@@ -248,7 +220,7 @@ class DuesPage(Page):
         """Save the column layout of the lists in the settings."""
         settings = self.context.settings
         if settings is not None:
-            keys = ("debts", "campaign", "season", "payments")
+            keys = ("debts", "season", "payments")
             built = {key: getattr(self, key) for key in keys if key in self.__dict__}
             columns = {key: view.list.table.columns_state() for key, view in built.items()}
             settings.ui["dues"] = {**settings.ui.get("dues", {}), **columns}
@@ -271,4 +243,4 @@ class DuesPage(Page):
                 return self.payments
             case "scale":
                 return self.rates if self._is_club else self.scale
-        return self.season if self._is_club else self.campaign
+        return self.season

@@ -1,9 +1,9 @@
-"""Show the side panel for entering one payment, with the treasurer's to-do list below."""
+"""Show the side panel for entering one payment."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Mapping
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from typing import Any
@@ -11,7 +11,7 @@ from uuid import uuid4
 
 from PySide6.QtCore import QObject, QStringListModel, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QResizeEvent
-from PySide6.QtWidgets import QCheckBox, QLabel, QLineEdit, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QLabel, QLineEdit, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import DuplicatePaymentError, UserError
@@ -31,11 +31,10 @@ from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.permissions import get_permission, needs, restrict
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import (
-    IconTile,
     KeyCap,
     Pill,
     button,
@@ -188,18 +187,6 @@ class AllocationCard(Panel):
 _COMPACT_HEIGHT = 480
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class TreasurerTask:
-    """Hold one item of the treasurer's to-do list."""
-
-    icon: str
-    tone: str
-    title: str
-    detail: str
-    verb: str
-    call: Callable[[], Any]
-
-
 class PaymentMethodSelector(SegmentedControl):
     """Choose a payment method with segmented buttons."""
 
@@ -275,8 +262,6 @@ class PaymentPanel(SidePanel):
         self.record = button(pgettext("payment", "Record"), "primary", icon="check", on=self.submit)
         self.form = self._build_form()
         restrict(Permission.MONEY, self.form, self.record)
-        self._tasks = QVBoxLayout()
-        self._task_rows: list[_TaskRow] = []
         self._build()
         self._connect()
 
@@ -299,12 +284,6 @@ class PaymentPanel(SidePanel):
         # The button stays above the dues so that it does not move between consecutive cheques.
         entry.add(self.form, self._record_row, self.strip, self.allocation)
         self.add_section(entry, rule=False)
-        tasks = Panel("surface", margins=(16, 10, 16, 12), spacing=8)
-        tasks.add(label(_("Treasurer’s tasks"), "strong"))
-        set_layout_spacing(self._tasks, spacing=8)
-        tasks.add(self._tasks)
-        self.tasks_section = tasks
-        self.add_section(tasks)
         self.body.add(None)
         # A vertical bar takes its place from the margin at the right, not from the fields.
         self.scroller.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
@@ -376,19 +355,6 @@ class PaymentPanel(SidePanel):
             self.amount.set_value(draft.expected or None)
         self.allocation.set_draft(draft)
         self.allocation.set_amount(self.amount.value())
-
-    def set_tasks(self, tasks: Sequence[TreasurerTask]) -> None:
-        """Show the treasurer's to-do list, or hide it if it is empty."""
-        if [(task.icon, task.tone, task.verb) for task in tasks] != [
-            task_row.appearance for task_row in self._task_rows
-        ]:
-            clear_layout(self._tasks)
-            self._task_rows = [_TaskRow(task) for task in tasks]
-            for task_row in self._task_rows:
-                self._tasks.addWidget(task_row)
-        for task_row, task in zip(self._task_rows, tasks, strict=True):
-            task_row.show_task(task)
-        self.tasks_section.setVisible(bool(tasks))
 
     def begin_entry(self) -> None:
         """Focus the member field, or the amount if a member is chosen."""
@@ -518,27 +484,6 @@ class PaymentPanel(SidePanel):
 
 def _get_draft_key(party_id: int) -> str:
     return f"payment:{party_id}"
-
-
-class _TaskRow(QWidget):
-    """Show one task; the widget is reused when only the figures change, as after each payment."""
-
-    def __init__(self, task: TreasurerTask) -> None:
-        super().__init__()
-        self._task, self.appearance = task, (task.icon, task.tone, task.verb)
-        self._button = button(task.verb, compact=True, on=self._on_clicked, needs=get_permission(task.call))
-        self._title, self._detail = label(task.title, "medium", wrap=True), label(task.detail, "small", wrap=True)
-        texts = column(self._title, self._detail, spacing=0)
-        self.setLayout(row(IconTile(task.icon, task.tone, 32), (texts, 1), self._button, spacing=10))
-
-    def show_task(self, task: TreasurerTask) -> None:
-        self._task = task
-        self._title.setText(task.title)
-        self._detail.setText(task.detail)
-        self._button.setAccessibleDescription(f"{task.title}. {task.detail}")
-
-    def _on_clicked(self) -> None:
-        self._task.call()
 
 
 class PaymentPanelController(QObject):

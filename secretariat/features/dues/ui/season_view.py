@@ -1,286 +1,376 @@
-"""Show the dues of an association of persons: each member's rate and payments for one season."""
+"""Show the list of dues: each member's enrolment and payments for one season."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from functools import cached_property, partial
+from collections.abc import Callable, Sequence
+from functools import partial
+from operator import attrgetter
+from typing import TYPE_CHECKING, Literal
 
-from PySide6.QtCore import Signal
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_list, format_money, format_short_day_month, format_short_money
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.roles import Permission
 from secretariat.core.routes import DuesRoute, MemberRoute, MembersRoute, NewPaymentRoute, Route
+from secretariat.db.change_feed import Changes
 from secretariat.features.dues.routes import (
+    CallMissingDuesRoute,
     CampaignYearRoute,
     DuesScalesRoute,
+    HeadcountsRoute,
     LateDuesRoute,
     MemberDuesRoute,
     NewCampaignRoute,
+    RenewalsRoute,
     SendDuesCallRoute,
     SendDuesCertificatesRoute,
+    SendFormalNoticeRoute,
     SendRemindersRoute,
+    SendRenewalLettersRoute,
 )
+from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow
-from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext, format_nonzero_amount
+from secretariat.features.dues.service.payments import PAYMENT_TABLES
+from secretariat.features.dues.ui.campaign_actions import CampaignController
+from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_adjust_due_form,
+    build_cancel_due_form,
     build_due_actions,
     get_single_row,
     submit_due_command,
 )
+from secretariat.features.dues.ui.enrolment_forms import open_discount_dialog, open_enrolment_dialog
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
 from secretariat.features.dues.ui.rates_view import open_new_season_dialog
+from secretariat.features.dues.ui.season_card import SeasonCard
+from secretariat.features.dues.ui.season_columns import (
+    EARLIER,
+    TO_RENEW,
+    UNPAID,
+    build_season_columns,
+    build_season_filters,
+)
+from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView
 from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.commands import BulkChange
 from secretariat.features.members.rules import State
 from secretariat.ui.actions import act
-from secretariat.ui.context import UiContext
+from secretariat.ui.background_jobs import Job
+from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
-from secretariat.ui.kit.side_panel_form import ListWithSidePanel, SideForm
+from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, ListWithSidePanel, SideForm
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.basic_controls import add_page, button, column, icon_button, label, make_stack, row
-from secretariat.ui.widgets.card_figure import CardFigure
-from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState
-from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    with_accessible_name,
+)
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import EmptyState
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
-UNPAID, NOT_RENEWED = "unpaid", "not_renewed"
+if TYPE_CHECKING:
+    from secretariat.application import Application
 
-
-def _get_status(member: SeasonMemberRow) -> tuple[str, str, str]:
-    """Return the (text, tone, symbol) of a member's status badge."""
-    if member.owed:
-        return (_("Paid in part"), "warn", "part") if member.has_paid else (_("Not paid"), "bad", "act")
-    if member.is_free:
-        return pgettext("rate", "Free"), "neutral", "none"
-    if member.has_paid:
-        return pgettext("season", "Paid"), "ok", "done"
-    return (_("No rate"), "warn", "act") if member.lacks_rate else (_("Nothing to pay"), "neutral", "none")
-
-
-def _build_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
-    def build_amount_column(key: str, title: str) -> TableColumn:
-        return TableColumn(
-            key=key,
-            title=lambda: title,
-            text=lambda member: format_nonzero_amount(getattr(member, key), context.currency),
-            value=lambda member: getattr(member, key),
-            width=112,
-            kind="amount",
-        )
-
-    def format_remarks(member: SeasonMemberRow) -> str:
-        remarks = [_("With {names}", names=format_list(member.shared_with))] if member.shared_with else []
-        if member.has_left:
-            remarks.append(_("Has left the association"))
-        if member.owed_earlier:
-            amount = format_short_money(member.owed_earlier, context.currency)
-            remarks.append(_("Includes {amount} from earlier seasons", amount=amount))
-        if member.owed and member.due is not None and member.due.kept_until is not None:
-            day = format_short_day_month(member.due.kept_until, context.today)
-            remarks.append(_("Cheque for {day}", day=day))
-        if member.credit:
-            remarks.append(_("Credit of {amount}", amount=format_short_money(member.credit, context.currency)))
-        if member.owed and member.due is not None and member.due.reminded_on is not None:
-            remarks.append(_("Reminder · {day}", day=format_short_day_month(member.due.reminded_on, context.today)))
-        return " · ".join(remarks)
-
-    return (
-        checkbox_column(),
-        TableColumn(
-            key="name",
-            title=lambda: _("Member"),
-            sort=lambda member: member.sort_key,
-            kind="strong",
-            width=200,
-            min_width=150,
-            stretch=1,
-        ),
-        TableColumn(key="rate", title=lambda: _("Rate"), width=130, min_width=80, stretch=1),
-        build_amount_column("paid", pgettext("season", "Paid")),
-        build_amount_column("balance", _("Still to pay")),
-        TableColumn(
-            key="state",
-            title=lambda: pgettext("dues", "State"),
-            text=lambda member: _get_status(member)[0],
-            tone=lambda member: _get_status(member)[1],
-            sign=lambda member: _get_status(member)[2],
-            width=140,
-            kind="pill",
-        ),
-        TableColumn(
-            key="remarks",
-            title=lambda: _("Remarks"),
-            text=format_remarks,
-            tip=format_remarks,
-            width=200,
-            min_width=90,
-            stretch=2,
-            kind="muted",
-        ),
-    )
+_SELECTION_DELAY_MS = 80
+_MAX_PARTIAL_RELOAD = 100
 
 
 class SeasonView(QWidget):
-    """List the members of a season with what they paid; the side panel takes a payment of another amount."""
+    """List the members of a season with what they were asked and have paid; the side panel takes a payment.
 
-    export_requested = Signal()
-    print_requested = Signal()
+    Where dues are called, payments are typed one after the other, so the panel stays open.
+    """
 
-    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+    def __init__(self, page: Page) -> None:
+        super().__init__()
+        context = page.context
+        self._page = page
         self._context = context
+        self._has_calls = context.member_kind.has_organisations
         self._season: SeasonList | None = None
+        self._year: int | None = None
+        self._draft_job: Job | None = None
         self.column_context = DuesColumnContext()
-        self.title = label("", "title")
-        self.seasons = icon_button("down", _("Another season"), on=self._show_seasons_menu, compact=True)
-        self.received = CardFigure(pgettext("dues", "Received"), "ok_fill")
-        self.owed = CardFigure(_("Still to pay"), "bad_fill")
-        self.new_season = button(_("New season…"), icon="plus", on=self.start_new_season)
-        self.more = icon_button("more", _("Other actions"), on=self._show_more_menu, kind="secondary")
-        self.card = CardPanel(margins=(16, 10, 16, 10))
-        self.card.add(row(self.title, self.seasons, 32, self.received, 24, self.owed, None, self.new_season, self.more))
-        self.list = FilteredListCard(
-            _build_columns(self.column_context),
-            (
-                ("all", pgettext("debts", "All"), bool),
-                (NOT_RENEWED, _("Have not renewed"), lambda member: member.has_not_renewed),
-                (UNPAID, _("Not paid"), lambda member: member.owed > 0),
-            ),
-            hint=_("Name or rate"),
-            name=_("Dues"),
-            nothing=_("Nobody matches this filter"),
-            several=True,
-        )
-        self.remind = button(pgettext("dues", "Remind"), icon="send", on=self.remind_unpaid, compact=True)
-        self.has_left = button(_("Record the departure…"), on=self.record_departures)
-        self.has_paid = button(_("Has paid"), "primary", icon="check", on=self.mark_selection_paid)
-        self._record, self._empty = make_stack(QWidget()), EmptyState("euro", "")
-        self._split = ListWithSidePanel(self.card, self.list, empty=self._empty, record=self._record)
+        self.card = SeasonCard(has_calls=self._has_calls)
+        self.credit_offer = ResultStrip()
+        self.enrol_with_credit = button(_("Use the credit…"), compact=True, on=self._enrol_credit_holders)
+        self.credit_offer.add_action(self.enrol_with_credit)
+        self._build_list()
+        self.payment_controller = PaymentPanelController(context, self)
+        self.payment = self.payment_controller.panel
+        self.year_actions = CampaignController(context, self)
+        self._empty = EmptyState("euro", "")
+        self._split = ListWithSidePanel(self.card, self.credit_offer, self.list, empty=self._empty, record=self.payment)
         self.setLayout(column(self._split, spacing=0))
+        self._selection_timer = make_debounce_timer(self, _SELECTION_DELAY_MS, self._follow_selection)
         self._extra_menus = [
             build(DuesView(self, context, self._show_form)) for build in DUE_MENUS.enabled(context.features)
         ]
         self.live = LiveQuery(self, context)
-        self._build_bar()
-        self._connect()
-        self.show_year(None)
+        self.live.find_incremental_query = self._find_partial_reload
+        if self._has_calls:
+            headcounts = LiveQuery(self, context, lambda app: app.dues.headcount_tally(), self.card.show_headcounts)
+            headcounts.is_already_shown = lambda changes: (
+                "payment" in changes.tables and changes.tables.keys() <= PAYMENT_TABLES
+            )
+        else:
+            self.payment_controller.done.connect(self._close_panel)
+        self._connect_list()
+        self._connect_card()
+        self._load(None)
 
-    def _build_bar(self) -> None:
-        bar, chips = self.list.bar, self.list.chips
-        self.list.columns.hide()
-        self.list.select_filter("all")
-        chips.add_widget(self.remind)
-        for widget in (self.has_left, self.has_paid):
-            bar.addWidget(widget)
-        for widget in (self.has_left, self.new_season, self.seasons):
+    def _build_list(self) -> None:
+        has_invoices = "invoices" in self._context.features
+        filters = build_season_filters(has_calls=self._has_calls)
+        self._rare_filters = [key for key, _label, _predicate in filters if key not in ("all", UNPAID)]
+        self.list = FilteredListCard(
+            build_season_columns(self.column_context, has_calls=self._has_calls, has_invoices=has_invoices),
+            filters,
+            hint=_("Member or reference") if self._has_calls else _("Name or rate"),
+            name=_("Dues"),
+            nothing=_("Nobody matches this filter"),
+            several=True,
+        )
+        self.activity = with_accessible_name(ComboField(), _("Activity"))
+        self.activity.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
+        self.has_left = button(_("Record the departure…"), compact=True, on=self.record_departures)
+        self.enrol = button(_("Enrol again"), on=self.enrol_selection)
+        kind: Literal["secondary", "primary"] = "secondary" if self._has_calls else "primary"
+        self.has_paid = button(_("Has paid"), kind, icon="check", on=self.mark_selection_paid)
+        self.list.chips.add_widget(self.has_left)
+        for widget in (self.activity, self.enrol, self.has_paid):
+            self.list.bar.insertWidget(self.list.bar.indexOf(self.list.columns), widget)
+        for widget in (self.activity, self.enrol, self.has_left):
             widget.hide()
+        self.list.columns.setVisible(self._has_calls)
+        self.list.select_filter("all")
 
-    def _connect(self) -> None:
+    def _connect_list(self) -> None:
         table = self.list.table
-        table.activated_row.connect(lambda _member: self.mark_selection_paid())
+        table.current_changed.connect(lambda _member: self._selection_timer.start())
+        self._split.track_selection(table, lambda: self._split.form() is not None)
+        table.activated_row.connect(self._activate)
         table.edit_requested.connect(lambda _member: self.edit_record())
+        table.remove_requested.connect(self._cancel_dues)
         table.menu_requested.connect(lambda position, members: self.build_row_menu(members).popup(position))
-        table.notes = lambda members: self.list.build_print_notes(*self._format_totals(members))
-        self.list.shown_changed.connect(self._update_footer_and_buttons)
+        table.notes = self._build_print_notes
+        self.list.shown_changed.connect(self._update_footer)
+        self.list.filters_cleared.connect(lambda: self.activity.set_value(None))
+        self.activity.currentIndexChanged.connect(self._filter_by_activity)
+        self.payment.closed.connect(self._close_panel)
 
-    @cached_property
-    def payment_controller(self) -> PaymentPanelController:
-        """Return the controller of the payment panel, creating it on first use."""
-        controller = PaymentPanelController(self._context, self)
-        add_page(self._record, controller.panel)
-        controller.panel.set_tasks(())
-        controller.panel.closed.connect(self._close_panel)
-        controller.done.connect(self._close_panel)
-        return controller
+    def _connect_card(self) -> None:
+        card = self.card
+        go_to = self._context.go_to
+        card.seasons.clicked.connect(lambda: _show_below(card.seasons, self.build_seasons_menu()))
+        card.more.clicked.connect(lambda: _show_below(card.more, self.build_more_menu()))
+        card.new_season.clicked.connect(lambda: self.start_new_season())
+        card.call.clicked.connect(lambda: self.year_actions.call_year(self.season.year))
+        card.missing.clicked.connect(lambda: self.year_actions.call_missing())
+        card.send_calls.clicked.connect(lambda: go_to(SendDuesCallRoute(self.season.year)))
+        card.headcounts.clicked.connect(lambda: go_to(HeadcountsRoute()))
+        card.remind.clicked.connect(lambda: self._remind(self._get_ticked()))
+        card.renewal_letter.clicked.connect(lambda: self._invite_to_renew(self._get_ticked()))
+        self.year_actions.scale_requested.connect(self._show_rates)
+        self.year_actions.called.connect(self.show_year)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Make the card compact in a short window."""
+        super().resizeEvent(event)
+        self.card.set_compact(self.height() < COMPACT_HEIGHT)
 
     # Reading
 
+    @property
+    def season(self) -> SeasonList:
+        """Return the season on screen, which must be loaded."""
+        assert self._season is not None
+        return self._season
+
     def show_year(self, year: int | None) -> None:
-        """Show the season that starts in a year, or the current one for None."""
+        """Show the season that starts in a year; for None, a club's running season or the last call."""
+        if year != self._year:
+            self._load(year)
+
+    def _load(self, year: int | None) -> None:
+        self._year = year
         self.live.set_query(lambda app: app.dues.season_list(year), self._show_season)
 
+    def _find_partial_reload(self, changes: Changes) -> Callable[[Application], SeasonList] | None:
+        """Return a query that reloads only the dues just paid, or None if a full reload is needed."""
+        season = self._season
+        due_ids = changes.tables.get("due", frozenset())
+        if season is None or not 0 < len(due_ids) <= _MAX_PARTIAL_RELOAD or changes.tables.keys() - PAYMENT_TABLES:
+            return None
+        return lambda app: app.dues.refresh_season_list(season, due_ids)
+
     def _show_season(self, season: SeasonList) -> None:
-        self._season, currency = season, season.currency
-        self.column_context.currency, self.column_context.today = currency, season.on
-        self.title.setText(_("Dues {year}", year=season.label))
-        self.list.table.setAccessibleName(self.title.text())
-        self.seasons.setVisible(len(season.labels) > 1)
-        self.new_season.setVisible(season.is_new_season_offered)
-        paid_count = sum(member.has_paid and not member.owed for member in season.rows)
-        self.received.show_amount(
-            format_money(season.received, currency),
-            ngettext("{count} member has paid", "{count} members have paid", paid_count),
-        )
-        unpaid_count = sum(member.owed > 0 for member in season.rows)
-        self.owed.show_amount(
-            format_money(season.owed, currency), ngettext("{count} member", "{count} members", unpaid_count)
-        )
+        is_first = self._season is None
+        self._season = season
+        self.year_actions.season = season
+        self.column_context.currency = season.currency
+        self.column_context.today = season.on
+        self.payment_controller.year = season.year
+        self.payment.set_today(season.on)
+        self.card.show_season(season)
+        self.list.table.setAccessibleName(self.card.title.text())
         self.list.set_rows(season.rows)
-        self.list.hide_unused_filters((NOT_RENEWED,))
-        if is_empty := not (season.rows and season.has_rates) and len(season.labels) < 2:
-            self._show_empty_state(season)
+        self._show_what_is_used(season)
+        is_empty = self._is_empty(season)
         self._split.set_empty(is_empty)
-        if self._is_paying:
+        if is_empty:
+            self._show_empty_state(season)
+        elif is_first and self._has_calls:
+            self._propose_first_payment()
+        else:
             self.payment_controller.refresh()
 
+    def _show_what_is_used(self, season: SeasonList) -> None:
+        """Show the filters, columns and offers that apply to a season, and hide the others."""
+        totals = season.totals
+        layout = self.list.table.column_layout
+        self.list.hide_unused_filters(self._rare_filters)
+        if not self._has_calls:  # elsewhere the user chooses the columns, and the payment panel leaves little room
+            layout.set_shown("expected", totals.expected.count > 0)
+            layout.set_shown("earlier", totals.earlier > 0)
+            self.enrol.setVisible(totals.expected.count > 0)
+        elif season.activity_names:
+            layout.set_shown("rate", True)
+        if self.activity.value() not in season.activity_names:
+            self.activity.set_value(None)
+        self.activity.set_options([(None, _("All activities")), *season.activity_names.items()])
+        self.activity.setVisible(bool(season.activity_names))
+        count = len(season.list_credit_holders())
+        offer = ngettext(
+            "{count} member to renew holds a credit, which can pay the {year} dues.",
+            "{count} members to renew hold a credit, which can pay the {year} dues.",
+            count,
+            year=season.label,
+        )
+        self.credit_offer.set_result("info", offer if count else "")
+
+    def _filter_by_activity(self) -> None:
+        activity_id = self.activity.value()
+        if activity_id is None:
+            self.list.model.set_filter("activity", None)
+        else:
+            self.list.model.set_filter("activity", lambda member: activity_id in member.activity_ids)
+
+    def _propose_first_payment(self) -> None:
+        if not self._split.is_narrow:
+            self._split.show_record()
+        unpaid = next((member for member in self.list.model.shown_rows() if member.balance > 0), None)
+        if unpaid is not None:
+            self.list.table.select_id(unpaid.id)
+
+    def _is_empty(self, season: SeasonList) -> bool:
+        if self._has_calls:
+            return not season.has_any_dues
+        return not (season.rows and season.has_rates) and len(season.labels) < 2
+
     def _show_empty_state(self, season: SeasonList) -> None:
-        route: Route
-        if season.has_rates:
+        if not season.has_members:
             self._empty.set_texts(_("No member yet"), _("Add or import your members to record their dues."))
-            text, route = _("Go to the members"), MembersRoute()
+            action = button(_("Go to the members"), "primary", on=lambda: self._context.go_to(MembersRoute()))
+        elif season.has_rates and self._has_calls:
+            self._empty.set_texts(_("No dues requested yet"), _("You will see the amounts before you confirm."))
+            action = button(_("Request the dues"), "primary", icon="send", on=self.start_new_season)
         else:
             self._empty.set_texts(_("No rate yet"), _("Enter your rates to see who has paid."))
-            text, route = _("Enter the rates"), DuesScalesRoute()
-        self._empty.set_actions([button(text, "primary", on=lambda: self._context.go_to(route))])
+            action = button(_("Enter the rates"), "primary", on=self._show_rates)
+        self._empty.set_actions([action])
 
-    def _format_totals(self, members: Sequence[SeasonMemberRow]) -> tuple[str, str]:
-        paid, left = (
-            format_money(sum((getattr(member, key) for member in members), ZERO), self.column_context.currency)
-            for key in ("paid", "balance")
+    def _show_rates(self) -> None:
+        self._page.go_to(DuesScalesRoute())
+
+    def _format_totals(self, members: Sequence[SeasonMemberRow]) -> tuple[str, ...]:
+        def format_sum(key: str) -> str:
+            return format_money(sum(map(attrgetter(key), members), ZERO), self.column_context.currency)
+
+        return (
+            _("requested {amount}", amount=format_sum("asked")),
+            _("received {amount}", amount=format_sum("paid")),
+            _("left {amount}", amount=format_sum("balance")),
         )
-        return _("received {amount}", amount=paid), _("left {amount}", amount=left)
 
-    def _update_footer_and_buttons(self) -> None:
+    def _build_print_notes(self, members: Sequence[SeasonMemberRow]) -> tuple[str, ...]:
+        notes = self.list.build_print_notes(*self._format_totals(members))
+        if self.activity.value() is None:
+            return notes
+        return _("A filter is active: {name}.", name=self.activity.currentText()), *notes
+
+    def _update_footer(self) -> None:
         members = self.list.table.selected_rows()
         if len(members) > 1:
             count = ngettext("{count} member selected", "{count} members selected", len(members))
         else:
             members = self.list.model.shown_rows()
             count = ngettext("{count} member", "{count} members", len(members))
+            if total := self.list.get_total_if_filtered():
+                count = ngettext("{count} member of {total}", "{count} members of {total}", len(members), total=total)
         self.list.footer.set_texts(count, *self._format_totals(members))
-        self.remind.setEnabled(any(member.owed for member in self.list.model.rows))
-        self.has_left.setVisible(self.list.chips.current() == NOT_RENEWED)
+        self.has_left.setVisible(self.list.chips.current() == TO_RENEW)
 
-    # User actions
+    # Navigation
 
     def go_to(self, route: Route) -> None:
         """Show the season, filter or member that a route names, or start its action."""
         match route:
             case CampaignYearRoute(year):
                 self.show_year(year)
+                self.list.clear_filters()
             case LateDuesRoute():
                 self.show_year(None)
-                self.list.search.clear()
-                self.list.select_filter(UNPAID)
+                self.live.call_when_loaded(self._show_debtors)
+            case RenewalsRoute():
+                self.live.call_when_loaded(self._show_renewals)
             case MemberDuesRoute(party_id):
-                self.live.call_when_loaded(lambda: self._select_member(party_id))
+                self.live.call_when_loaded(lambda: self._show_member(party_id))
             case NewPaymentRoute(int(party_id)):
                 self.live.call_when_loaded(lambda: self.enter_payment(party_id))
             case NewCampaignRoute():
                 self.start_new_season()
+            case CallMissingDuesRoute():
+                self.show_year(None)
+                self.live.call_when_loaded(self.year_actions.call_missing)
             case DuesRoute():
                 self.show_year(None)
+
+    def _show_debtors(self) -> None:
+        totals = self.season.totals
+        self._show_only(EARLIER if totals.earlier and not totals.owed else UNPAID)
+
+    def _show_renewals(self) -> None:
+        self._show_only(TO_RENEW)
+        if self.season.year != self.season.running_year:
+            self.show_year(self.season.running_year)
+
+    def _show_only(self, key: str) -> None:
+        self.list.clear_filters()
+        self.list.select_filter(key)
+        self.list.hide_unused_filters(self._rare_filters)
+
+    def _show_member(self, party_id: int) -> None:
+        self._select_member(party_id)
+        if self._has_calls:
+            self._split.show_record()
+            self._draft_job = self.payment_controller.load_member(party_id)
 
     def _select_member(self, party_id: int) -> None:
         if not self.list.table.select_id(party_id):
             self.list.clear_filters()
             self.list.table.select_id(party_id)
+
+    # User actions
 
     def _get_selection(self, missing: str) -> Sequence[SeasonMemberRow]:
         """Return the selected members, or the only one listed. Without any, show the message ``missing``."""
@@ -290,59 +380,95 @@ class SeasonView(QWidget):
             self._context.notify(missing, kind="refused")
         return members
 
-    @needs(Permission.MONEY)
-    def mark_selection_paid(self) -> None:
-        """Ask how and when the selected members paid what they owe."""
-        if members := self._get_selection(_("Select the members who have paid first.")):
-            ask_and_mark_paid(self, self._context, [member.id for member in members])
+    def _get_ticked(self) -> Sequence[SeasonMemberRow]:
+        table = self.list.table
+        return () if table.is_selection_unticked() else table.selected_rows()
+
+    def _activate(self, member: SeasonMemberRow) -> None:
+        if self._has_calls and len(self.list.table.selected_rows()) < 2:
+            self.enter_payment(member.id)
+        else:
+            self.mark_selection_paid()
 
     @needs(Permission.MONEY)
-    def remind_unpaid(self) -> None:
-        """Write to the ticked members who have not paid, or else to all who have not."""
-        table = self.list.table
-        ticked = () if table.is_selection_unticked() else table.selected_rows()
-        self._remind(ticked if any(member.owed for member in ticked) else self.list.model.rows)
+    def mark_selection_paid(self) -> None:
+        """Ask how and when the selected members paid for the season."""
+        if members := self._get_selection(_("Select the members who have paid first.")):
+            ask_and_mark_paid(self, self._context, [member.id for member in members], self.season.year)
 
     @needs(Permission.MONEY)
     def _remind(self, members: Sequence[SeasonMemberRow]) -> None:
-        self._context.go_to(SendRemindersRoute(tuple(member.id for member in members if member.owed)))
+        """Write to those of the members who are late, or else to all who are."""
+        party_ids = tuple(member.id for member in members if member.can_be_reminded)
+        if not party_ids and not self._has_calls:  # with calls, the schedule of reminders chooses
+            party_ids = tuple(member.id for member in self.season.rows if member.can_be_reminded)
+        self._context.go_to(SendRemindersRoute(party_ids))
+
+    @needs(Permission.MONEY)
+    def _invite_to_renew(self, members: Sequence[SeasonMemberRow]) -> None:
+        """Write to those of the members who are to renew, or else to all who are."""
+        party_ids = tuple(member.id for member in members if member.is_to_renew)
+        self._context.go_to(SendRenewalLettersRoute(self.season.year, party_ids))
+
+    @needs(Permission.MONEY)
+    def enrol_selection(self) -> None:
+        """Offer to enrol the selected members who are to renew, or else the listed ones, or else all."""
+        for members in (self.list.table.selected_rows(), self.list.model.shown_rows(), self.season.rows):
+            if to_renew := [member for member in members if member.is_to_renew]:
+                self._enrol(to_renew)
+                return
+
+    @needs(Permission.MONEY)
+    def _enrol_credit_holders(self) -> None:
+        self._enrol(self.season.list_credit_holders())
+
+    @needs(Permission.MONEY)
+    def _enrol(self, members: Sequence[SeasonMemberRow]) -> None:
+        # With rolling years, the year to renew may have begun before this season.
+        year = max(member.renewal_year or self.season.year for member in members)
+        party_ids = [member.id for member in members if member.renewal_year in (None, year)]
+        ask_and_enrol(self, self._context, party_ids, year)
 
     @needs(Permission.COMMON)
     def record_departures(self) -> None:
-        """Ask for confirmation, then end the membership of the selected members who did not renew."""
-        members = self._get_selection(_("Select the members who have left first."))
-        season, service = self._season, self._context.opened.members
-        party_ids = tuple(member.id for member in members if member.has_not_renewed)
-        if season is None or not party_ids:
+        """Ask for confirmation, then end the membership of the selected members who are to renew."""
+        selection = self._get_selection(_("Select the members who have left first."))
+        members = [member for member in selection if member.is_to_renew]
+        if not members:
             return
+        season = self.season
         title = ngettext(
             "Record the departure of {name}?",
             "Record the departure of {count} members?",
-            len(party_ids),
-            name=next(member.name for member in members if member.has_not_renewed),
+            len(members),
+            name=members[0].name,
         )
         text = ngettext(
             "This member will owe nothing for {year}. The record is kept.",
             "These members will owe nothing for {year}. Their records are kept.",
-            len(party_ids),
+            len(members),
             year=season.label,
         )
+        # Those who are not coming back next season stay members until it starts.
+        left_on = max(season.on, season.period.starts_on)
         if self._context.ask(self, title, text, verb=_("Record the departure"), is_final=False):
-            command = BulkChange(party_ids=party_ids, state=State.RESIGNED, since=season.on)
+            service = self._context.opened.members
+            command = BulkChange(party_ids=tuple(member.id for member in members), state=State.RESIGNED, since=left_on)
             act(self._context, lambda _progress: service.bulk_change(command), owner=self)
 
     @needs(Permission.MONEY)
     def start_new_season(self) -> None:
-        """Open the dialog that prepares the next season."""
-        open_new_season_dialog(self, self._context)
+        """Open the dialog that calls a year's dues or, in a club, prepares the next season."""
+        if self._has_calls:
+            self.year_actions.call_year()
+        else:
+            open_new_season_dialog(self, self._context)
 
     @needs(Permission.MONEY)
     def enter_payment(self, party_id: int) -> None:
-        """Open the full payment form for a member."""
+        """Open the full payment form for a member, listed or not."""
         self._select_member(party_id)
-        panel = self.payment_controller.panel
-        panel.set_today(self.column_context.today)
-        self._record.setCurrentWidget(panel)
+        self._selection_timer.stop()
         self._split.show_record()
         self.payment_controller.begin_entry(party_id)
 
@@ -350,8 +476,11 @@ class SeasonView(QWidget):
     def new_record(self) -> None:
         """Open the payment form for the selected member, or batch entry if none is selected."""
         member = self.list.table.current_row()
+        is_panel_behind = self._selection_timer.isActive() or self._draft_job in self._context.runner.jobs()
         if member is None:
             self._context.go_to(NewPaymentRoute())
+        elif self.payment.isVisible() and not is_panel_behind:
+            self.payment.begin_entry()
         else:
             self.enter_payment(member.id)
 
@@ -359,14 +488,34 @@ class SeasonView(QWidget):
     def edit_record(self) -> None:
         """Open the form that changes the amount owed by the selected member."""
         member = get_single_row(self.list.table, self._context)
-        if member is not None and member.due is not None:
+        if member is not None and member.due is not None and not member.is_cancelled:
             self._open_form(build_adjust_due_form(member.due, self.column_context.currency, self._context.drafts))
+
+    @needs(Permission.MONEY)
+    def _cancel_dues(self, members: Sequence[SeasonMemberRow]) -> None:
+        if dues := [due for due in _list_dues(members) if not due.is_cancelled]:
+            self._open_form(build_cancel_due_form(dues, self._context.drafts))
+
+    @needs(Permission.MONEY)
+    def _change_enrolment(self, member: SeasonMemberRow) -> None:
+        open_enrolment_dialog(self._page, self.season, member)
+
+    @needs(Permission.MONEY)
+    def give_discount(self) -> None:
+        """Open the dialog that gives a discount to the selected members."""
+        if members := self._get_selection(_("Select the members to change first.")):
+            open_discount_dialog(self._page, self.season, members)
 
     # The side panel
 
-    @property
-    def _is_paying(self) -> bool:
-        return self._split.is_panel_shown and self._record.currentIndex() > 0
+    def _follow_selection(self) -> None:
+        member = self.list.table.current_row()
+        if member is None:
+            return
+        if self._split.form() is not None:
+            self._leave_form()
+        if self._split.is_panel_shown:
+            self._draft_job = self.payment_controller.load_member(member.id)
 
     @needs(Permission.MONEY)
     def _open_form(self, form: SideForm) -> None:
@@ -374,22 +523,31 @@ class SeasonView(QWidget):
         form.recorded.connect(partial(submit_due_command, self._context, form))
 
     def _show_form(self, form: SideForm) -> None:
+        if self._selection_timer.isActive():  # if it fired later, the timer would replace the form
+            self._selection_timer.stop()
+            self._follow_selection()
         self._split.open_form(form)
-        form.closed.connect(self._close_panel)
+        form.closed.connect(self._leave_form)
+        form.closed.connect(self.list.table.setFocus)
+
+    def _leave_form(self) -> None:
+        self._split.leave_form()
+        if not self._has_calls:
+            self._split.hide_panel()
 
     def _close_panel(self) -> None:
-        if self._is_paying:
-            self.payment_controller.panel.keep_draft()
-        self.list.table.setFocus()
-        self._split.leave_form()
+        self.payment.keep_draft()
         self._split.hide_panel()
+        self.list.table.setFocus()
 
     def on_escape(self) -> None:
-        """Close the side panel, or else clear the search."""
-        if self._split.is_panel_shown:
-            self._close_panel()
-        else:
+        """Close the side form, else clear the search, else close the panel."""
+        if (form := self._split.form()) is not None:
+            form.closed.emit()
+        elif self.list.search.text():
             self.list.search.clear()
+        elif self._split.is_panel_shown:
+            self._close_panel()
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
@@ -397,51 +555,114 @@ class SeasonView(QWidget):
 
     # Menus
 
-    def _build_menu(self, actions: Sequence[DueMenuAction]) -> QMenu:
-        menu = PlainMenu(self)
-        for text, call in actions:
-            menu.addAction(text, call)
-        return menu
-
     def build_row_menu(self, members: Sequence[SeasonMemberRow]) -> QMenu:
         """Build the context menu of the selected members."""
-        first, is_single, context = members[0], len(members) == 1, self.column_context
+        return _fill_menu(
+            self.list.table.create_context_menu(members),
+            self._list_payment_actions(members),
+            self._list_enrolment_actions(members),
+            self._list_due_actions(members),
+        )
+
+    def _list_payment_actions(self, members: Sequence[SeasonMemberRow]) -> list[DueMenuAction]:
         actions: list[DueMenuAction] = []
-        if is_owed := any(member.owed for member in members):
+        if any(member.owed or member.owed_earlier or member.is_to_renew for member in members):
             actions.append((_("Has paid…"), self.mark_selection_paid))
-        if is_single:
-            actions.append((_("Record another amount…"), partial(self.enter_payment, first.id)))
-        if is_owed:
+        if len(members) == 1:
+            text = _("Record a payment") if self._has_calls else _("Record another amount…")
+            actions.append((text, partial(self.enter_payment, members[0].id)))
+        if any(member.can_be_reminded for member in members):
             actions.append((pgettext("dues", "Remind"), partial(self._remind, members)))
-        if any(member.has_not_renewed for member in members):
-            actions.append((_("Record the departure…"), self.record_departures))
-        if is_single and first.due is not None:
-            actions += build_due_actions(first.due, context.currency, context.today, self._context, self._open_form)
-        dues = list({member.due.id: member.due for member in members if member.due is not None}.values())
-        actions += (action for build_actions in self._extra_menus if dues for action in build_actions(dues))
-        if is_single:
-            actions.append((_("Open the member"), partial(self._context.go_to, MemberRoute(first.id))))
-        return self._build_menu(actions)
+        return actions
+
+    def _list_enrolment_actions(self, members: Sequence[SeasonMemberRow]) -> list[DueMenuAction]:
+        actions: list[DueMenuAction] = []
+        if to_renew := [member for member in members if member.is_to_renew]:
+            actions += [
+                (_("Enrol again"), partial(self._enrol, to_renew)),
+                (_("Invite to renew"), partial(self._invite_to_renew, to_renew)),
+                (_("Record the departure…"), self.record_departures),
+            ]
+        if cancelled := [member for member in members if member.is_cancelled and not member.has_left]:
+            actions.append((_("Request again…"), partial(self._enrol, cancelled)))
+        if len(members) == 1 and members[0].is_enrolled:
+            actions.append((_("Change the enrolment…"), partial(self._change_enrolment, members[0])))
+        if members and not self.season.is_over:
+            actions.append((_("Discount…"), self.give_discount))
+        return actions
+
+    def _list_due_actions(self, members: Sequence[SeasonMemberRow]) -> list[DueMenuAction]:
+        actions: list[DueMenuAction] = []
+        dues = [due for due in _list_dues(members) if not due.is_cancelled]
+        if dues and len(members) == 1:
+            actions += build_due_actions(dues[0], self.season.currency, self.season.on, self._context, self._open_form)
+        elif dues:
+            actions.append((_("Cancel the dues…"), partial(self._cancel_dues, members)))
+        actions += self._list_extra_actions(members)
+        if len(members) == 1:
+            actions.append((_("Open the member"), partial(self._context.go_to, MemberRoute(members[0].id))))
+        return actions
+
+    def _list_extra_actions(self, members: Sequence[SeasonMemberRow]) -> list[DueMenuAction]:
+        """List what other features can do with the members' dues."""
+        dues = _list_dues(members)
+        return [action for build_actions in self._extra_menus if dues for action in build_actions(dues)]
+
+    def build_seasons_menu(self) -> QMenu:
+        labels = self.season.labels
+        return _fill_menu(PlainMenu(self), [(text, partial(self.show_year, year)) for year, text in labels.items()])
 
     def build_more_menu(self) -> QMenu:
         """Build the menu of the season's less frequent actions."""
-        actions: list[DueMenuAction] = [
-            (_("Print the list"), self.print_requested.emit),
-            (_("Export"), self.export_requested.emit),
-        ]
-        if self._season is not None:
-            go, year = self._context.go_to, self._season.year
-            actions += [
-                (_("Send a dues request…"), partial(go, SendDuesCallRoute(year))),
-                (_("Certificates of membership and payment"), partial(go, SendDuesCertificatesRoute(year))),
+        output = [(_("Print the list"), self._page.print_rows), (_("Export"), self._page.export_rows)]
+        if self._season is None:
+            return _fill_menu(PlainMenu(self), output)
+        extra = self._list_extra_actions(self.list.model.shown_rows())
+        return _fill_menu(PlainMenu(self), output, self._list_letter_actions(), extra, self._list_season_actions())
+
+    def _list_letter_actions(self) -> list[DueMenuAction]:
+        year = self.season.year
+        routes: list[tuple[str, Route]] = []
+        if not self._has_calls:
+            routes.append((_("Send a dues request…"), SendDuesCallRoute(year)))
+        elif self.season.call is not None:
+            routes += [
+                (_("Send the requests"), SendDuesCallRoute(year)),
+                (_("Remind late dues"), SendRemindersRoute()),
+                (_("Give formal notice to pay"), SendFormalNoticeRoute()),
             ]
-        actions.append((_("New season…"), self.start_new_season))
-        return self._build_menu(actions)
+        routes.append((_("Certificates of membership and payment"), SendDuesCertificatesRoute(year)))
+        return [(text, partial(self._context.go_to, route)) for text, route in routes]
 
-    def _show_more_menu(self) -> None:
-        self.build_more_menu().popup(self.more.mapToGlobal(self.more.rect().bottomLeft()))
+    def _list_season_actions(self) -> list[DueMenuAction]:
+        if not self._has_calls:
+            return [(_("New season…"), self.start_new_season)]
+        actions: list[DueMenuAction] = []
+        call = self.season.call
+        if call is None:
+            return actions
+        if call == self.season.calls[0] and call.starts_on <= self.season.on:
+            actions.append((_("Request next year’s dues"), partial(self.year_actions.call_year, call.year + 1)))
+        if call.is_open and call.sent_on is None:
+            actions.append((_("Mark the requests as sent"), self.year_actions.mark_sent))
+        if call.is_open:
+            actions.append((_("Close the year…"), self.year_actions.close_year))
+        return actions
 
-    def _show_seasons_menu(self) -> None:
-        labels = self._season.labels if self._season is not None else {}
-        menu = self._build_menu([(text, partial(self.show_year, year)) for year, text in labels.items()])
-        menu.popup(self.seasons.mapToGlobal(self.seasons.rect().bottomLeft()))
+
+def _list_dues(members: Sequence[SeasonMemberRow]) -> list[DueRow]:
+    """List the members' dues, a household's only once."""
+    return list({member.due.id: member.due for member in members if member.due is not None}.values())
+
+
+def _fill_menu(menu: PlainMenu, *groups: Sequence[DueMenuAction]) -> QMenu:
+    for index, actions in enumerate(filter(None, groups)):
+        if index:
+            menu.addSeparator()
+        for text, call in actions:
+            menu.addAction(text, call)
+    return menu
+
+
+def _show_below(anchor: QWidget, menu: QMenu) -> None:
+    menu.popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))

@@ -17,8 +17,9 @@ from secretariat.core.text_normalization import name_key, normalize
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee
-from secretariat.features.dues.models import Campaign, Due
-from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
+from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries.balance_sql import is_due_active
+from secretariat.features.dues.queries.due_balances import load_year_dues
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
 from secretariat.features.dues.rules import DuesStatus, DuesStatusResult
 from secretariat.features.events.rules import EventKind
@@ -348,26 +349,20 @@ def _iter_board_attendance(context: ReportContext, boards: list[FigureSourceLine
 def count_dues(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
     """Yield the dues called and collected in the year's campaign, as of the period's last day."""
     day = span.last_on
-    ledger = DuesBalanceSql(day, Due.campaign_id.in_(select(Campaign.id).where(Campaign.year == span.first_on.year)))
-    query = ledger.select_dues(Due.party_id, Due.category_id, ledger.amount, ledger.paid)
-    rows = context.session.execute(query.where(is_due_active(day), Due.called_on <= day)).all()
-    dues = [
-        (
-            category,
-            context.build_member_line(id_, amount=to_hundredths(paid), whole=to_hundredths(called))._replace(
-                lead=SourceLineKind.DUES
-            ),
-        )
-        for id_, category, called, paid in sorted(rows, key=lambda row: context.parties[row.party_id].sort_key)
-        if called or paid
-    ]
+    dues = []
+    for due in load_year_dues(context.session, span.first_on.year, day):
+        if not due.is_cancelled and due.called_on <= day and (due.called or due.paid):
+            line = context.build_member_line(
+                due.party_id, amount=to_hundredths(due.paid), whole=to_hundredths(due.called)
+            )
+            dues.append((due.category, line._replace(lead=SourceLineKind.DUES)))
     paid = [(category, line._replace(whole=None)) for category, line in dues if line.amount]
     yield build_sum_figure("called", (line._replace(amount=line.whole, whole=None) for _category, line in dues))
     yield build_sum_figure("collected", (line for _category, line in paid))
     yield build_sum_figure("collection", (line for _category, line in dues))
-    names = dict(context.session.execute(select(Category.id, Category.name)).all())
+    category_ids = dict(context.session.execute(select(Category.name, Category.id)).all())
     for category, pairs in group_by_key(paid, lambda pair: pair[0]).items():
-        yield build_sum_figure(f"due:{category}", (line for _category, line in pairs), name=names[category])
+        yield build_sum_figure(f"due:{category_ids[category]}", (line for _category, line in pairs), name=category)
 
 
 def count_actions(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:

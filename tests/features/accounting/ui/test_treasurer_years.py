@@ -135,9 +135,9 @@ def create_scale_and_call_2026(she: Treasurer) -> None:
         ],
         campaigns={
             2026: [
-                "4050 (8) | 0 (0 % 0) | 4050 (8) | 0 (0)",
+                "4050 (8) | 0 (0) | 4050 (8) | 0 (0)",
                 "300 | 600 | 300 | 900 | 600 | 300 | 900 | 150",
-                "8 cotisations · demandé 4050 · reçu 0 · reste 4050",
+                "8 adhérents · demandé 4050 · reçu 0 · reste 4050",
             ]
         },
         accounts={2026: ["0 + 4050 (8) − 0 + 0 = 4050 (8)"]},
@@ -162,9 +162,9 @@ def three_cheques_go_to_the_bank(she: Treasurer) -> None:
         ],
         campaigns={
             2026: [
-                "4050 (8) | 1000 (24 % 2) | 3050 (6) | 0 (0)",
+                "4050 (8) | 1000 (2) | 3050 (6) | 0 (0)",
                 "– | 600 | – | 500 | 600 | 300 | 900 | 150",
-                "8 cotisations · demandé 4050 · reçu 1000 · reste 3050",
+                "8 adhérents · demandé 4050 · reçu 1000 · reste 3050",
             ]
         },
         payments="3 paiements · reçu 1000",
@@ -209,9 +209,9 @@ def the_first_statement_is_matched(she: Treasurer) -> None:
         ],
         campaigns={
             2026: [
-                "4050 (8) | 2500 (61 % 4) | 0 (0) | 1550 (4)",
+                "4050 (8) | 2500 (4) | 1550 (4) | 1550 (4)",
                 "– | – | – | 500 | 600 | 300 | – | 150",
-                "8 cotisations · demandé 4050 · reçu 2500 · reste 1550",
+                "8 adhérents · demandé 4050 · reçu 2500 · reste 1550",
             ]
         },
         payments="5 paiements · reçu 2500",
@@ -248,9 +248,9 @@ def two_headcounts_correct_their_calls(she: Treasurer) -> None:
         ],
         campaigns={
             2026: [
-                "4050 (8) | 2200 (54 % 3) | 300 (1) | 1550 (4)",
+                "4050 (8) | 2200 (3) | 1850 (5) | 1550 (4)",
                 "– | – | 300 | 500 | 600 | 300 | – | 150",
-                "8 cotisations · demandé 4050 · reçu 2200 · reste 1850",
+                "8 adhérents · demandé 4050 · reçu 2200 · reste 1850",
             ]
         },
         payments="5 paiements · reçu 2500",
@@ -282,9 +282,9 @@ def estive_leaves_and_still_owes(she: Treasurer) -> None:
         ],
         campaigns={
             2026: [
-                "4050 (8) | 2200 (54 % 3) | 0 (0) | 1850 (5)",
+                "4050 (8) | 2200 (3) | 1850 (5) | 1850 (5)",
                 "– | – | 300 | 500 | 600 | 300 | – | 150",
-                "8 cotisations · demandé 4050 · reçu 2200 · reste 1850",
+                "8 adhérents · demandé 4050 · reçu 2200 · reste 1850",
             ]
         },
     )
@@ -319,9 +319,9 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
         ],
         campaigns={
             2027: [
-                "3680 (7) | 300 (8 % 0) | 3380 (7) | 0 (0)",
+                "3680 (7) | 300 (0) | 3380 (7) | 0 (0)",
                 "320 | 640 | 640 | 960 | 320 | 340 | 160",
-                "7 cotisations · demandé 3680 · reçu 300 · reste 3380",
+                "7 adhérents · demandé 3680 · reçu 300 · reste 3380",
             ]
         },
         payments="5 paiements · reçu 2500",
@@ -356,15 +356,15 @@ def two_cheques_come_before_christmas(she: Treasurer) -> None:
         ],
         campaigns={
             2026: [
-                "4050 (8) | 2500 (61 % 4) | 0 (0) | 1550 (4)",
+                "4050 (8) | 2500 (4) | 1550 (4) | 1550 (4)",
                 "– | – | 300 | 500 | 600 | – | – | 150",
-                "8 cotisations · demandé 4050 · reçu 2500 · reste 1550",
+                "8 adhérents · demandé 4050 · reçu 2500 · reste 1550",
             ]
         },
         payments="7 paiements · reçu 3120",
     )
     she.click(she.home().figures["dues"])  # she last looked at 2026
-    assert she.dues("Cotisations").campaign.card.title.text() == "Campagne 2027"
+    assert she.dues("Cotisations").season.card.title.text() == "Cotisations 2027"
 
 
 def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
@@ -443,9 +443,9 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
         ],
         campaigns={
             2026: [
-                "4050 (8) | 2350 (58 % 4) | 0 (0) | 1700 (4)",
+                "4050 (8) | 2350 (4) | 1700 (4) | 1700 (4)",
                 "– | – | 300 | 500 | 600 | 300 | – | –",
-                "8 cotisations · demandé 4050 · reçu 2350 · reste 1700",
+                "8 adhérents · demandé 4050 · reçu 2350 · reste 1700",
             ]
         },
         payments="8 paiements · reçu 2970",
@@ -486,9 +486,9 @@ def estive_comes_back(she: Treasurer) -> None:
         ],
         campaigns={
             2027: [
-                "4320 (8) | 620 (14 % 1) | 640 (1) | 3060 (6)",
+                "4320 (8) | 620 (1) | 3700 (7) | 3060 (6)",
                 "– | 640 | 640 | 960 | 640 | 320 | 340 | 160",
-                "8 cotisations · demandé 4320 · reçu 620 · reste 3700",
+                "8 adhérents · demandé 4320 · reçu 620 · reste 3700",
             ]
         },
     )
@@ -527,9 +527,9 @@ def most_pay_in_spring(she: Treasurer) -> None:
         ],
         campaigns={
             2027: [
-                "4320 (8) | 3040 (70 % 6) | 0 (0) | 1280 (2)",
+                "4320 (8) | 3040 (6) | 1280 (2) | 1280 (2)",
                 "– | – | – | 960 | – | 320 | – | –",
-                "8 cotisations · demandé 4320 · reçu 3040 · reste 1280",
+                "8 adhérents · demandé 4320 · reçu 3040 · reste 1280",
             ]
         },
         payments="13 paiements · reçu 6290",
@@ -563,9 +563,9 @@ def two_members_are_late_for_three_years(she: Treasurer) -> None:
         ],
         campaigns={
             2026: [
-                "4050 (8) | 3250 (80 % 6) | 0 (0) | 800 (2)",
+                "4050 (8) | 3250 (6) | 800 (2) | 800 (2)",
                 "– | – | – | 500 | – | 300 | – | –",
-                "8 cotisations · demandé 4050 · reçu 3250 · reste 800",
+                "8 adhérents · demandé 4050 · reçu 3250 · reste 800",
             ]
         },
         payments="13 paiements · reçu 6290",

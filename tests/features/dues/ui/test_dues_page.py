@@ -14,9 +14,11 @@ from PySide6.QtWidgets import QApplication, QDialog, QLabel, QMenu, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
+from secretariat.core.clock import FixedClock
 from secretariat.core.routes import DuesRoute, NewPaymentRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.dues.commands import RecordPayment, SetDueFollowUp
+from secretariat.features.dues.dashboard import load_campaign_todos
 from secretariat.features.dues.routes import (
     LateDuesRoute,
     NewCampaignRoute,
@@ -33,7 +35,7 @@ from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.list_export import build_exportable_list
 from secretariat.ui.theme import Theme
 from tests.helpers.services.dues_sample import add_member, build_dues_call, prepare, prepare_with_dues, save_scale
-from tests.helpers.ui.dues_page import Screen
+from tests.helpers.ui.dues_page import NOON, Screen
 from tests.helpers.ui.dues_page import app as app
 from tests.helpers.ui.dues_page import members as members
 from tests.helpers.ui.dues_page import screen as screen
@@ -43,13 +45,13 @@ from tests.helpers.ui.windows import preview_shown
 
 
 def test_the_campaign_shows_its_figures_its_dues_and_the_first_payment_to_type(screen: Screen) -> None:
-    view = screen.page.campaign
+    view = screen.page.season
     assert screen.shown() == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
-    assert view.card.title.text() == "Campagne 2027"
-    assert view.card._late._amount.text() == "2\u202f100,00\u00a0€"
+    assert view.card.title.text() == "Cotisations 2027"
+    assert view.card.late._amount.text() == "2\u202f100,00\u00a0€"
     assert view.payment.payer.text() == "Atelier Brume · 0001"
     assert view.payment.amount.value() == Decimal("600.00")
-    assert view.list.footer.left.text().startswith("3 cotisations · demandé 2\u202f100,00\u00a0€")
+    assert view.list.footer.left.text().startswith("3 adhérents · demandé 2\u202f100,00\u00a0€")
 
 
 def test_nothing_is_cut_and_everything_has_a_name(screen: Screen) -> None:
@@ -59,16 +61,16 @@ def test_nothing_is_cut_and_everything_has_a_name(screen: Screen) -> None:
         assert_no_cut_text(screen.page)
         assert_accessible(screen.page)
     screen.page.show_subtab("dues")
-    screen.page.campaign.payment.method.choose(PaymentMethod.CHEQUE)
+    screen.page.season.payment.method.choose(PaymentMethod.CHEQUE)
     screen.page.resize(1366, 639)
     screen.settle()
     assert_no_cut_text(screen.page)
-    bar = screen.page.campaign.payment.scroller.horizontalScrollBar()
+    bar = screen.page.season.payment.scroller.horizontalScrollBar()
     assert bar.maximum() == 0, "the panel is wider than its place"
 
 
 def test_a_payment_is_typed_and_recorded_from_the_keyboard(screen: Screen, app: Application) -> None:
-    view = screen.page.campaign
+    view = screen.page.season
     screen.select("Caillou & Fils")
     screen.page.new_record()
     qtbot = screen.qtbot
@@ -97,7 +99,7 @@ def test_a_payment_is_typed_and_recorded_from_the_keyboard(screen: Screen, app: 
 def test_a_payment_begun_before_the_panel_has_followed_the_list_is_that_of_the_chosen_member(
     screen: Screen, members: dict[str, int], hands: SimulatedUser, waits_for_panel: bool
 ) -> None:
-    view = screen.page.campaign
+    view = screen.page.season
     view._selection_timer.setInterval(60_000)
     view.list.table.setFocus()
     with hands.slow_computer():
@@ -113,7 +115,7 @@ def test_after_each_payment_the_next_cheque_finds_an_empty_form_whatever_the_lis
     screen: Screen, app: Application, shown: str
 ) -> None:
     """The line that was double-clicked before came back with its amount, one key from being recorded."""
-    view = screen.page.campaign
+    view = screen.page.season
     view.list.select_filter(shown)
     view._close_panel()
     screen.select("Caillou & Fils")
@@ -133,7 +135,7 @@ def test_after_each_payment_the_next_cheque_finds_an_empty_form_whatever_the_lis
 
 
 def test_an_excess_is_kept_as_credit_and_only_a_likely_typo_is_questioned(screen: Screen, app: Application) -> None:
-    view, questions = screen.page.campaign, []
+    view, questions = screen.page.season, []
     screen.context.ask = lambda _parent, title, *_args, **_options: questions.append(title)
     screen.select("Caillou & Fils")
     view.payment.amount.selectAll()
@@ -150,7 +152,7 @@ def test_an_excess_is_kept_as_credit_and_only_a_likely_typo_is_questioned(screen
 
 
 def test_a_refused_day_is_said_beside_its_field_and_nothing_typed_is_lost(screen: Screen, app: Application) -> None:
-    panel = screen.page.campaign.payment
+    panel = screen.page.season.payment
     panel.paid_on.set_value(date(2027, 6, 2))
     panel.submit()
     screen.settle()
@@ -161,7 +163,7 @@ def test_a_refused_day_is_said_beside_its_field_and_nothing_typed_is_lost(screen
 
 
 def test_what_was_typed_for_a_member_is_found_again(screen: Screen) -> None:
-    panel = screen.page.campaign.payment
+    panel = screen.page.season.payment
     screen.select("Caillou & Fils")
     panel.amount.selectAll()
     screen.qtbot.keyClicks(panel.amount, "123")
@@ -179,7 +181,7 @@ def paid(app: Application, members: dict[str, int], name: str, amount: int, day:
 def test_an_open_payment_follows_what_was_paid_elsewhere_and_keeps_what_was_typed(
     screen: Screen, app: Application, members: dict[str, int]
 ) -> None:
-    view, panel = screen.page.campaign, screen.page.campaign.payment
+    view, panel = screen.page.season, screen.page.season.payment
     view.list.select_filter("open")
     screen.select("Caillou & Fils")
     screen.qtbot.keyClicks(panel.reference, "VIR CAILLOU")
@@ -197,7 +199,7 @@ def test_an_open_payment_follows_what_was_paid_elsewhere_and_keeps_what_was_type
 def test_a_due_that_was_unticked_stays_so_when_another_one_is_paid_elsewhere(
     screen: Screen, app: Application, members: dict[str, int]
 ) -> None:
-    card, party_id = screen.page.campaign.payment.allocation, members["Caillou"]
+    card, party_id = screen.page.season.payment.allocation, members["Caillou"]
     due = app.dues.payment_draft(party_id).dues[0]
     dues = tuple(replace(due, charge=replace(due.charge, id=id_)) for id_ in (901, 902))
     card.set_draft(replace(app.dues.payment_draft(party_id), dues=dues))
@@ -209,9 +211,9 @@ def test_a_due_that_was_unticked_stays_so_when_another_one_is_paid_elsewhere(
 def test_a_payer_chosen_by_hand_stays_when_the_list_is_read_again(
     screen: Screen, app: Application, members: dict[str, int]
 ) -> None:
-    panel = screen.page.campaign.payment
+    panel = screen.page.season.payment
     screen.select("Atelier Brume")
-    screen.page.campaign._payment_controller.load_member(members["Nacelle"])
+    screen.page.season.payment_controller.load_member(members["Nacelle"])
     screen.settle()
     screen.qtbot.keyClicks(panel.reference, "VIR")
     paid(app, members, "Caillou", 100)
@@ -221,7 +223,7 @@ def test_a_payer_chosen_by_hand_stays_when_the_list_is_read_again(
 
 def test_a_name_typed_before_the_members_were_read_is_found_when_they_are(screen: Screen, app: Application) -> None:
     """The list of dues is there first: a large association's payers come while one types."""
-    panel = screen.page.campaign.payment
+    panel = screen.page.season.payment
     panel.payer.set_payers(())
     panel.reset_form()
     screen.qtbot.keyClicks(panel.payer, "nacelle")
@@ -231,7 +233,7 @@ def test_a_name_typed_before_the_members_were_read_is_found_when_they_are(screen
 
 
 def test_what_was_typed_goes_with_the_member_who_is_corrected(screen: Screen, members: dict[str, int]) -> None:
-    panel = screen.page.campaign.payment
+    panel = screen.page.season.payment
     screen.select("Atelier Brume")
     panel.amount.selectAll()
     screen.qtbot.keyClicks(panel.amount, "120")
@@ -249,7 +251,7 @@ def test_what_was_typed_goes_with_the_member_who_is_corrected(screen: Screen, me
 def test_a_payment_typed_before_another_seat_recorded_one_is_asked_about(
     screen: Screen, app: Application, members: dict[str, int]
 ) -> None:
-    panel = screen.page.campaign.payment
+    panel = screen.page.season.payment
     screen.select("Caillou & Fils")
     panel.amount.selectAll()
     screen.qtbot.keyClicks(panel.amount, "100")
@@ -267,7 +269,7 @@ def test_a_payment_typed_before_another_seat_recorded_one_is_asked_about(
 
 
 def test_after_a_closed_panel_the_payment_is_that_of_the_chosen_row(screen: Screen) -> None:
-    view = screen.page.campaign
+    view = screen.page.season
     screen.select("Caillou & Fils")
     view._close_panel()
     screen.select("Nacelle")
@@ -292,7 +294,7 @@ def test_a_payment_begun_from_elsewhere_asks_who_pays(screen: Screen, part: str)
 
 
 def test_a_member_is_found_by_words_in_any_order(screen: Screen) -> None:
-    panel = screen.page.campaign.payment
+    panel = screen.page.season.payment
     panel.reset_form()
     screen.qtbot.keyClicks(panel.payer, "fils cail")
     popup = panel.payer.completer().popup()
@@ -305,7 +307,7 @@ def test_a_member_is_found_by_words_in_any_order(screen: Screen) -> None:
 
 
 def test_chips_and_search_narrow_the_list_and_an_empty_one_says_why(screen: Screen, app: Application) -> None:
-    view = screen.page.campaign
+    view = screen.page.season
     app.dues.record_payment(RecordPayment(party_id=1, paid_on=date(2027, 5, 1), amount=Decimal(600)))
     screen.settle()
     view.list.select_filter("late")
@@ -321,21 +323,21 @@ def test_chips_and_search_narrow_the_list_and_an_empty_one_says_why(screen: Scre
 
 
 def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen, app: Application) -> None:
-    view = screen.page.campaign
+    view = screen.page.season
     screen.select("Nacelle")
     row = view.list.table.current_row()
     assert row is not None
     menu = view.build_row_menu((row,))
     assert isinstance(menu, QMenu)
-    assert menu.actions()[0].text() == "Enregistrer un paiement"
-    menu.actions()[1].trigger()
+    assert menu.actions()[1].text() == "Enregistrer un paiement"
+    next(action for action in menu.actions() if action.text().startswith("Promesse")).trigger()
     form = view._split.side.currentWidget()
     assert isinstance(form, SideForm)
     form.form.set_values({"promised_on": date(2027, 5, 30), "is_disputed": False})
     form.submit()
     screen.settle()
-    assert app.dues.member_dues(row.party_id)[0].promised_on == date(2027, 5, 30)
-    assert view.payment.tasks_section.isVisible()
+    assert app.dues.member_dues(row.id)[0].promised_on == date(2027, 5, 30)
+    assert view.list.chips.chip("promised").isVisible()
 
     screen.page.edit_record()
     form = view._split.side.currentWidget()
@@ -346,7 +348,7 @@ def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen
     form.form.set_values({"amount": Decimal(900), "reason": "Effectif revu"})
     form.submit()
     screen.settle()
-    assert app.dues.member_dues(row.party_id)[0].called == Decimal("900.00")
+    assert app.dues.member_dues(row.id)[0].called == Decimal("900.00")
     assert view._split.side.currentWidget() is view.payment
 
 
@@ -390,7 +392,7 @@ def test_a_year_is_called_from_its_preview_in_one_step(qtbot: QtBot, app_theme: 
     add_member(app, "Sans Effectif")
     save_scale(app)
     screen = Screen(qtbot, app_theme, app)
-    assert screen.page.campaign._empty.title.text() == "Aucune cotisation demandée"
+    assert screen.page.season._empty.title.text() == "Aucune cotisation demandée"
     assert_no_cut_text(screen.page)
     screen.page.go_to(NewCampaignRoute())
     screen.settle()
@@ -403,11 +405,33 @@ def test_a_year_is_called_from_its_preview_in_one_step(qtbot: QtBot, app_theme: 
     screen.settle()
     assert not [w for w in QApplication.topLevelWidgets() if isinstance(w, QDialog) and w.isVisible()]
     assert screen.shown() == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
-    assert screen.page.campaign.card.missing.isVisible()
-    assert screen.page.campaign.card.missing.text() == "Demander 1 cotisation de plus"
+    assert screen.page.season.card.missing.isVisible()
+    assert screen.page.season.card.missing.text() == "Demander 1 cotisation de plus"
     app.undo()
     screen.settle()
-    assert screen.page.campaign._empty.isVisible()
+    assert screen.page.season._empty.isVisible()
+    screen.close()
+
+
+def test_a_first_call_in_december_proposes_the_coming_year(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
+    prepare(app)
+    save_scale(app)
+    app.store.clock = FixedClock(NOON.replace(month=12, day=30))
+    assert [todo.key for todo in load_campaign_todos(app, app.today)] == ["call-next"]
+    screen = Screen(qtbot, app_theme, app)
+    screen.page.go_to(NewCampaignRoute())
+    screen.settle()
+    dialog = screen.page.findChild(RequestDuesDialog)
+    assert dialog.title.text() == "Demander les cotisations 2028"
+    dialog.year.set_value(2027)
+    assert (dialog.title.text(), dialog.form.value("due_on")) == ("Demander les cotisations 2027", date(2028, 1, 29))
+    dialog.year.set_value(2028)
+    dialog.refresh_preview()
+    screen.settle()
+    dialog.call_dues()
+    screen.settle()
+    assert screen.page.season.card.title.text() == "Cotisations 2028"
+    assert [todo.key for todo in load_campaign_todos(app, app.today)] == ["calls"]
     screen.close()
 
 
@@ -415,10 +439,10 @@ def test_without_members_or_scale_the_tab_says_what_comes_first(
     qtbot: QtBot, app_theme: Theme, app: Application
 ) -> None:
     screen = Screen(qtbot, app_theme, app)
-    assert screen.page.campaign._empty.title.text() == "Aucun adhérent"
+    assert screen.page.season._empty.title.text() == "Aucun adhérent"
     unwrap(prepare)(app)  # a remembered one is put in place behind the back of the page
     screen.settle()
-    assert screen.page.campaign._empty.title.text() == "Aucune grille de tarifs"
+    assert screen.page.season._empty.title.text() == "Aucun tarif"
     assert_no_cut_text(screen.page)
     screen.close()
 
@@ -496,7 +520,7 @@ def test_a_scale_that_served_is_read_only_and_duplicated(screen: Screen) -> None
 def test_the_list_is_exported_as_it_is_shown(screen: Screen, tmp_path: Path) -> None:
     target = tmp_path / "dues.csv"
     screen.context.ask_save = lambda *_args, **_more: target
-    screen.page.campaign.list.search.setText("caillou")
+    screen.page.season.list.search.setText("caillou")
     screen.page.export_rows()
     screen.settle()
     lines = target.read_text(encoding="utf-8-sig").splitlines()
@@ -509,20 +533,20 @@ def test_the_name_of_the_member_gives_way_last(screen: Screen, app: Application,
     """« Ancre Rése… », « Ancre Servi… »: nobody could be chosen, while every reference stood there whole."""
     (due,) = app.dues.member_dues(members["Nacelle"])
     app.dues.set_due_follow_up(SetDueFollowUp(id=due.id, version=due.version, promised_on=date(2027, 9, 28)))
-    table = screen.page.campaign.list.table
+    table = screen.page.season.list.table
     for width in (1366, 1280):
         screen.page.resize(width, 719)
         screen.settle()
-        assert screen.page.campaign._split.is_panel_shown
+        assert screen.page.season._split.is_panel_shown
         widths = {column.key: table.columnWidth(at) for at, column in enumerate(table.rows_model().columns)}
         assert widths["name"] >= 150, width
         text_width = table.fontMetrics().horizontalAdvance("Promesse · 28 sept.")
-        assert widths["follow_up"] > text_width + 16
+        assert widths["remarks"] > text_width + 16
 
 
 def test_a_printed_list_says_what_it_leaves_out_and_what_it_adds_up_to(screen: Screen, app: Application) -> None:
     """The board read the late dues as those of the whole year."""
-    view = screen.page.campaign
+    view = screen.page.season
     view.list.select_filter("late")
     view.list.search.setText("caillou")
     screen.settle()
@@ -560,17 +584,17 @@ def test_a_payment_has_its_receipt_until_it_is_cancelled(screen: Screen, app: Ap
 
 
 def test_the_footer_says_how_many_of_how_many_and_adds_up(screen: Screen) -> None:
-    footer = screen.page.campaign.list.footer
-    assert "3 cotisations" in footer_text(footer)
+    footer = screen.page.season.list.footer
+    assert "3 adhérents" in footer_text(footer)
     assert "sur" not in footer_text(footer)
-    screen.page.campaign.list.search.setText("caillou")
+    screen.page.season.list.search.setText("caillou")
     screen.settle()
-    assert "1 cotisation sur 3" in footer_text(footer)
+    assert "1 adhérent sur 3" in footer_text(footer)
     assert "demandé 300,00\u00a0€" in footer_text(footer)
-    screen.page.campaign.list.search.clear()
-    screen.page.campaign.list.table.selectAll()
+    screen.page.season.list.search.clear()
+    screen.page.season.list.table.selectAll()
     screen.settle()
-    assert "3 cotisations sélectionnées" in footer_text(footer)
+    assert "3 adhérents sélectionnés" in footer_text(footer)
     assert "demandé 2\u202f100,00\u00a0€" in footer_text(footer)
 
 
@@ -581,21 +605,21 @@ def footer_text(footer: QWidget) -> str:
 def test_the_columns_of_both_lists_come_back(screen: Screen, qtbot: QtBot, app_theme: Theme, app: Application) -> None:
     page, settings = screen.page, Settings()
     page.context.settings = settings
-    page.campaign.list.table.column_layout.set_shown("number", True)
+    page.season.list.table.column_layout.set_shown("number", True)
     page.payments.list.table.column_layout.set_shown("bank", True)
     page.save_state()
     context = make_context(app_theme, app_theme, app, settings)
     again = DuesPage(context)
     qtbot.addWidget(again)
-    assert "number" in [column.key for column in again.campaign.list.table.shown_columns()]
+    assert "number" in [column.key for column in again.season.list.table.shown_columns()]
     assert "bank" in [column.key for column in again.payments.list.table.shown_columns()]
-    again.campaign.list.table.restore_columns()
-    assert "number" not in [column.key for column in again.campaign.list.table.shown_columns()]
+    again.season.list.table.restore_columns()
+    assert "number" not in [column.key for column in again.season.list.table.shown_columns()]
     context.runner.close()
 
 
 def test_escape_steps_back_without_losing_anything(screen: Screen) -> None:
-    view = screen.page.campaign
+    view = screen.page.season
     view.list.search.setText("nac")
     screen.page.on_escape()
     assert view.list.search.text() == ""
@@ -618,7 +642,7 @@ def test_closing_a_year_asks_once(screen: Screen, app: Application) -> None:
         return True
 
     screen.context.ask = answer
-    screen.page.campaign.year_actions.close_year()
+    screen.page.season.year_actions.close_year()
     screen.settle()
     assert asked == [
         "Clôturer l’année 2027\u202f? 3 cotisations restent dues et pourront être réglées après la clôture."
@@ -626,7 +650,7 @@ def test_closing_a_year_asks_once(screen: Screen, app: Application) -> None:
     detail = app.dues.campaign_detail()
     assert detail.campaign is not None
     assert not detail.campaign.is_open
-    assert screen.page.campaign.card.pill.text == "Clôturée"
+    assert screen.page.season.card.closed.isVisible()
 
 
 def test_what_is_late_stays_to_be_done_when_another_year_is_called(screen: Screen, app: Application) -> None:
@@ -638,25 +662,25 @@ def test_what_is_late_stays_to_be_done_when_another_year_is_called(screen: Scree
     detail = app.dues.campaign_detail()
     assert detail.campaign is not None
     assert detail.campaign.year == 2028
-    assert [(late.year, late.figure.count) for late in detail.late] == [(2027, 3)]
+    assert app.dues.season_totals().earlier == 2100
     screen.page.go_to(LateDuesRoute())
     screen.settle()
     late = [row.name for row in screen.page.debts.list.table.shown_rows() if row.late]
     assert late == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
     screen.page.go_to(DuesRoute())
-    screen.page.campaign.show_late()
+    screen.page.season.show_year(2027)
     screen.settle()
-    assert screen.page.campaign.card.title.text() == "Campagne 2027"
+    assert screen.page.season.card.title.text() == "Cotisations 2027"
     assert screen.shown() == late
 
 
 def test_the_letters_that_come_next_are_one_click_away(screen: Screen, members: dict[str, int]) -> None:
-    view = screen.page.campaign
-    assert view.card.write.text() == "Relancer"
-    view.card.write.click()
+    view = screen.page.season
+    assert view.card.remind.isVisible()
+    view.card.remind.click()
     menu = view.build_row_menu(tuple(view.list.model.rows[:2]))
     next(action for action in menu.actions() if action.text() == "Relancer").trigger()
-    next(action for action in view.card.build_more_menu().actions() if action.text() == "Envoyer les appels").trigger()
+    next(action for action in view.build_more_menu().actions() if action.text() == "Envoyer les appels").trigger()
     assert screen.went == [
         SendRemindersRoute(),
         SendRemindersRoute((members["Brume"], members["Caillou"])),
@@ -670,16 +694,16 @@ def test_calls_are_written_until_they_left_or_their_day_has_passed(
     prepare(app)
     app.dues.call_dues(replace(build_dues_call(save_scale(app)), called_on=date(2027, 6, 1), due_on=date(2027, 7, 1)))
     screen = Screen(qtbot, app_theme, app)
-    assert screen.page.campaign.card.write.text() == "Envoyer les appels"
-    screen.page.campaign.year_actions.mark_sent()
+    assert screen.page.season.card.send_calls.isVisible()
+    screen.page.season.year_actions.mark_sent()
     screen.settle()
-    assert screen.page.campaign.card.write.isHidden()
+    assert screen.page.season.card.send_calls.isHidden()
     screen.close()
 
 
 def test_a_form_that_is_asked_for_right_after_its_row_stays(screen: Screen) -> None:
     """A slow computer hands over ↓ and F2 together; the panel then followed the row, over the form."""
-    view = screen.page.campaign
+    view = screen.page.season
     view.list.table.step(1)
     view.edit_record()
     screen.settle()

@@ -41,9 +41,9 @@ T = TypeVar("T")
 @pytest.fixture
 def view(screen: Screen, hands: SimulatedUser) -> HeadcountsView:
     """Atelier Brume had 12 employees, Caillou 9, Nacelle 51."""
-    assert flat(screen.page.campaign.card.headcounts.text()) == "Effectifs · 3 sans réponse"
+    assert flat(screen.page.season.card.headcounts.text()) == "Effectifs · 3 sans réponse"
     screen.page.activateWindow()
-    hands.click(screen.page.campaign.card.headcounts)
+    hands.click(screen.page.season.card.headcounts)
     screen.page.go_to(screen.went.pop())
     hands.wait()
     return screen.page.headcounts
@@ -187,14 +187,14 @@ def test_the_campaign_stays_whole_on_a_small_screen_with_members_to_call(
     screen: Screen, hands: SimulatedUser, app: Application
 ) -> None:
     for name in ("Neuve", "Novice"):
-        add_member(app, name, headcount=3)
+        add_member(app, name)
     screen.page.setMinimumSize(900, 440)  # as the window has
     screen.page.resize(900, 440)
     hands.wait(200)
-    card = screen.page.campaign.card
+    card = screen.page.season.card
     assert (screen.page.width(), card.missing.isVisible()) == (900, True)
     assert_no_cut_text(card)
-    assert "Effectifs · 3 sans réponse" in [flat(action.text()) for action in card.build_more_menu().actions()]
+    assert card.headcounts.isVisible()
 
 
 def test_entree_takes_the_marked_name_of_several(view: HeadcountsView, hands: SimulatedUser) -> None:

@@ -404,7 +404,7 @@ def test_a_copy_that_can_only_be_read_has_no_button_that_records(window: MainWin
         page.debts.card.pay,
         page.debts.inspector.pay,
         page.payments.entry_button,
-        page.campaign.payment.record,
+        page.season.payment.record,
         page.payments.inspector.cancel,
         get_members_page(window).inspector.payment,
     )
@@ -506,7 +506,7 @@ def test_delete_cancels_every_selected_due_in_one_step(
     """OLD-05."""
     window.go_to(DuesRoute())
     settle(window)
-    window.current_page().campaign.list.table.setFocus()
+    window.current_page().season.list.table.setFocus()
     hands.press("Ctrl+A", "Del")
     enter(hands, "Erreur")
     assert get_app(window).dues.debts() == ()

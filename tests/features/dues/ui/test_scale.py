@@ -164,21 +164,21 @@ def test_the_next_year_is_offered_from_the_latest_one_only_once_it_has_begun(
     def is_offered() -> bool:
         hands.wait(200)
         return "Demander les cotisations de l’année suivante" in [
-            action.text() for action in page.campaign.card.build_more_menu().actions()
+            action.text() for action in page.season.build_more_menu().actions()
         ]
 
     latest, before, *_others = get_app(opened).dues.campaign_detail().campaigns
     assert is_offered()
-    page.campaign.card.build_years_menu().actions()[-1].trigger()
+    next(action for action in page.season.build_more_menu().actions() if "année suivante" in action.text()).trigger()
     hands.wait(200)
     (dialog,) = opened.findChildren(RequestAnnualDuesDialog)
     assert dialog.early_call_note.isVisible()
     dialog.reject()
-    page.campaign.card.year_chosen.emit(before.year)
+    page.season.show_year(before.year)
     assert not is_offered()
     with get_app(opened).store.write("Sample") as unit:
         unit.get(Campaign, latest.id).starts_on = date(latest.year + 1, 1, 1)
-    page.campaign.card.year_chosen.emit(latest.year)
+    page.season.show_year(latest.year)
     assert not is_offered()
 
 

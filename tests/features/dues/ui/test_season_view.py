@@ -15,26 +15,45 @@ from pytestqt.qtbot import QtBot
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import NewPaymentRoute, Route
-from secretariat.features.dues.routes import DuesScalesRoute, LateDuesRoute, SendRemindersRoute
+from secretariat.features.dues.commands import CancelDue, RecordPayment, StartSeason
+from secretariat.features.dues.dashboard import build_dues_figure, iter_debt_todos, load_campaign_todos
+from secretariat.features.dues.routes import (
+    CampaignYearRoute,
+    DuesScalesRoute,
+    LateDuesRoute,
+    RenewalsRoute,
+    SendRemindersRoute,
+    SendRenewalLettersRoute,
+)
 from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
 from secretariat.features.dues.ui.rates_view import NewSeasonDialog
-from secretariat.features.dues.ui.season_view import NOT_RENEWED
+from secretariat.features.dues.ui.season_columns import TO_RENEW
+from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.discounts import Discount
+from secretariat.hookspecs.dashboard import Urgency
 from secretariat.ui.context import make_context
+from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.theme import Theme
 from tests.helpers.club import create_club
 from tests.helpers.ui.dues_page import app  # noqa: F401
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 
 RATES = {"Alice": "Normal", "Bruno": "Réduit", "Claire": "Couple", "Denis": "Couple", "Emma": "Gratuit"}
 
 
 def set_date(app: Application, day: date) -> None:
     app.store.clock = FixedClock(datetime(day.year, day.month, day.day, 12, tzinfo=ZoneInfo("Europe/Paris")))
+
+
+def flat(text: str) -> str:
+    return " ".join(text.split())
 
 
 class Club:
@@ -71,8 +90,31 @@ class Club:
         return {row.name.split()[0]: column.text(row) for row in self.view.list.model.shown_rows()}
 
     def totals(self) -> tuple[Decimal, Decimal]:
-        season = self.app.dues.season_list()
+        season = self.app.dues.season_totals()
         return season.received, season.owed
+
+    def move_to(self, day: date) -> None:
+        set_date(self.app, day)
+        self.page.refresh()
+        self.settle()
+
+    def open_next_season(self) -> None:
+        self.app.dues.start_season(StartSeason(year=2027, rates=self.app.dues.rates()))
+        self.page.go_to(CampaignYearRoute(2027))
+        self.settle()
+
+    def choose_action(self, name: str, text: str) -> None:
+        """Choose an action in the context menu of a member."""
+        self.settle()
+        self.view.list.table.select_id(self.ids[name])
+        menu = self.view.build_row_menu(self.view.list.table.selected_rows())
+        next(action for action in menu.actions() if action.text() == text).trigger()
+        self.settle()
+
+    def click(self, button: QPushButton) -> None:
+        assert button.isVisible()
+        button.click()
+        self.settle()
 
 
 @pytest.fixture
@@ -84,7 +126,7 @@ def club(qtbot: QtBot, app_theme: Theme, app: Application) -> Iterator[Club]:
 
 @pytest.mark.smoke
 def test_has_paid_on_everybody_records_each_rate_and_a_household_once(club: Club) -> None:
-    assert club.view.title.text() == "Cotisations 2026-2027"
+    assert club.view.card.title.text() == "Cotisations 2026-2027"
     assert club.statuses() == dict.fromkeys(RATES, "Pas payé") | {"Emma": "Gratuit"}
     assert club.totals() == (0, 130)
     club.view.list.table.selectAll()
@@ -103,7 +145,7 @@ def test_remind_writes_to_the_unpaid_and_once_to_a_couple(club: Club) -> None:
     club.page.go_to(LateDuesRoute())
     club.settle()
     assert list(club.statuses()) == ["Bruno", "Claire", "Denis"]
-    club.view.remind.click()
+    club.view.card.remind.click()
     assert club.routes == [SendRemindersRoute(tuple(club.ids[name] for name in ("Bruno", "Claire", "Denis")))]
     assert len(club.app.dues_letters.prepare_reminders(club.routes[0].party_ids).addressees) == 2
 
@@ -118,7 +160,8 @@ def test_payment_form_proposes_the_household_rate_to_the_spouse_and_keeps_an_exc
     assert "10,00" in panel.allocation.credit_label.text()
     panel.submit()
     club.settle()
-    assert (club.statuses()["Claire"], club.totals()) == ("Payé", (75, 65))
+    assert (club.statuses()["Claire"], club.totals()) == ("Payé", (65, 65))
+    assert flat(club.view.card.apart.text()) == "Avoirs non utilisés : 10,00 €"
 
 
 def test_rates_page_adds_a_rate_and_refuses_to_remove_one_in_use(club: Club) -> None:
@@ -140,31 +183,137 @@ def test_rates_page_adds_a_rate_and_refuses_to_remove_one_in_use(club: Club) -> 
     assert club.app.dues.rates() == season.rates
 
 
-def test_new_season_is_offered_until_done_and_those_who_did_not_renew_can_leave(club: Club) -> None:
-    app, view = club.app, club.view
-    app.dues.mark_paid([club.ids["Alice"]], PaymentMethod.CASH, app.today)
-    assert view.new_season.isHidden()
-    set_date(app, date(2027, 7, 10))
-    club.page.refresh()
-    club.settle()
-    assert view.new_season.isVisible()
-    view.new_season.click()
-    club.settle()
+def test_the_new_season_is_offered_from_june_and_leads_to_its_list(club: Club) -> None:
+    card = club.view.card
+    club.move_to(date(2027, 5, 31))
+    for unused in (card.new_season, card.seasons, card.apart, club.view.enrol, club.view.activity):
+        assert unused.isHidden()
+    club.move_to(date(2027, 6, 1))
+    club.click(card.new_season)
     dialog = club.page.findChild(NewSeasonDialog)
     dialog.editor.lines[0].amount.set_value(Decimal(45))
-    dialog.save_button.click()
+    club.click(dialog.save_button)
+    club.page.go_to(club.routes[-1])
     club.settle()
-    assert view.new_season.isHidden()
-    set_date(app, date(2027, 10, 1))
-    app.dues.open_current_year()
+    assert (card.title.text(), card.new_season.isHidden()) == ("Cotisations 2027-2028", True)
+    assert club.statuses() == dict.fromkeys(RATES, "À renouveler")
+    assert [row.expected for row in club.view.season.rows] == [45, 25, 65, 0, 0]
+    assert [action.text() for action in club.view.build_seasons_menu().actions()] == ["2027-2028", "2026-2027"]
+
+
+def test_a_payment_in_june_goes_to_the_season_on_screen_and_shows_apart_in_the_running_one(club: Club) -> None:
+    club.open_next_season()
+    club.choose_action("Alice", "A payé…")
+    club.click(club.page.findChild(MarkPaidDialog).save_button)
+    assert (club.statuses()["Alice"], club.view.season.totals.received) == ("Payé", 40)
+    running = club.app.dues.season_totals()
+    assert (running.received, running.owed, running.advances) == (0, 130, 40)
+    assert (
+        flat(build_dues_figure(running, has_calls=False).sentence) == "0,00 € reçus sur 130,00 € (+ 40,00 € d’avance)"
+    )
+
+
+def test_everybody_who_did_not_renew_is_listed_and_can_leave_even_with_a_debt_or_a_free_rate(club: Club) -> None:
+    club.move_to(date(2027, 9, 20))
+    club.page.go_to(RenewalsRoute())
     club.settle()
-    assert (view.title.text(), club.totals()) == ("Cotisations 2027-2028", (0, 45 + 2 * (25 + 65)))
-    view.list.select_filter(NOT_RENEWED)
-    assert list(club.statuses()) == ["Alice"]
-    view.has_left.click()
+    assert list(club.statuses()) == list(RATES)
+    club.click(club.view.card.renewal_letter)
+    assert club.routes == [SendRenewalLettersRoute(2027)]
+    club.view.list.table.selectAll()
+    club.click(club.view.has_left)
+    assert club.statuses() == {}
+    assert sum(row.earlier for row in club.view.season.rows) == 130
+
+
+def test_a_member_who_is_not_coming_back_stays_until_the_next_season(club: Club) -> None:
+    club.open_next_season()
+    club.view.list.select_filter(TO_RENEW)
+    club.choose_action("Alice", "Enregistrer le départ…")
+    assert "Alice" not in club.statuses()
+    assert club.totals() == (0, 130)
+
+
+def test_september_keeps_renewals_and_earlier_debts_out_of_what_is_owed(club: Club) -> None:
+    club.move_to(date(2027, 9, 1))
+    club.app.dues.enrol([club.ids["Bruno"]])
+    club.move_to(date(2027, 9, 20))
+    card = club.view.card
+    assert flat(card.owed.accessibleName()) == "Reste à payer : 25,00 €, 1 adhérent"
+    assert flat(card.apart.text()) == "Réinscriptions attendues : 105,00 € · Dettes antérieures : 130,00 €"
+    figure = build_dues_figure(club.app.dues.season_totals(), has_calls=False)
+    assert flat(figure.chart.description) == "0,00 € reçus sur 25,00 € · Reste 25,00 € à payer"
+    (late,) = iter_debt_todos(club.app.dues.debts_detail())
+    assert flat(late.detail) == "25,00 € en retard · Dettes antérieures : 130,00 €"
+    renewals = next(todo for todo in load_campaign_todos(club.app, club.app.today) if todo.key == "renewals")
+    assert (renewals.title, renewals.urgency) == ("4 adhérents à renouveler", Urgency.WEEK)
+    club.page.resize(900, 500)
     club.settle()
-    assert club.ids["Alice"] not in {row.id for row in view.list.model.rows}
-    assert club.totals() == (0, 2 * (25 + 65))
+    assert_no_cut_text(card)
+
+
+def test_enrolling_one_member_proposes_her_housemates_who_can_be_unticked(club: Club) -> None:
+    club.app.members.group_into_household([club.ids["Alice"], club.ids["Bruno"]])
+    club.open_next_season()
+    club.choose_action("Alice", "Réinscrire")
+    dialog = club.page.findChild(EnrolDialog)
+    assert flat(dialog.total.text()) == "2 adhérents · 65,00 €"
+    assert_accessible(dialog)
+    dialog.table.ticked.emit(dialog.model.rows[1:], False)
+    club.settle()
+    club.click(dialog.save_button)
+    assert club.statuses() == dict.fromkeys(RATES, "À renouveler") | {"Alice": "Pas payé"}
+    assert club.view.season.totals.figures.late.amount == 0
+
+
+def test_enrolling_without_a_selection_enrols_everybody(club: Club) -> None:
+    club.open_next_season()
+    club.click(club.view.enrol)
+    club.click(club.page.findChild(EnrolDialog).save_button)
+    assert club.statuses() == dict.fromkeys(RATES, "Pas payé") | {"Emma": "Gratuit"}
+    assert club.view.season.totals.asked == 130
+
+
+def test_a_member_who_holds_a_credit_is_offered_for_enrolment(club: Club) -> None:
+    payment = RecordPayment(party_id=club.ids["Alice"], paid_on=club.app.today, amount=Decimal(80), keep_credit=True)
+    club.app.dues.record_payment(payment)
+    club.move_to(date(2027, 9, 20))
+    club.click(club.view.enrol_with_credit)
+    club.click(club.page.findChild(EnrolDialog).save_button)
+    assert (club.statuses()["Alice"], club.totals(), club.view.credit_offer.isHidden()) == ("Payé", (40, 0), True)
+
+
+def test_a_cancelled_due_is_asked_again(club: Club) -> None:
+    (due,) = club.app.dues.member_dues(club.ids["Alice"])
+    club.app.dues.cancel_dues((CancelDue(id=due.id, version=due.version, reason="Erreur"),))
+    club.choose_action("Alice", "Demander de nouveau…")
+    assert (club.statuses()["Alice"], club.totals()) == ("Annulée", (0, 90))
+    club.click(club.page.findChild(EnrolDialog).save_button)
+    assert (club.statuses()["Alice"], club.totals()) == ("Pas payé", (0, 130))
+
+
+def test_an_enrolment_takes_an_activity_and_the_list_filters_on_it(club: Club) -> None:
+    club.app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    piano_id = club.app.dues.activities()[0].activity_id
+    club.choose_action("Alice", "Modifier l’inscription…")
+    dialog = club.page.findChild(FormDialog)
+    dialog.form.set_values({"activity_ids": [piano_id], "discount": Discount(percent=10, reason="fratrie")})
+    club.click(dialog.record)
+    club.view.activity.set_value(piano_id)
+    (alice,) = club.view.list.model.shown_rows()
+    assert (alice.rate, alice.asked) == ("Normal + Piano", 171)
+    assert flat(club.view.list.table.shown_columns()[-1].text(alice)) == "Réduction de 10 % (fratrie)"
+    club.view.list.clear_filters()
+    assert list(club.statuses()) == list(RATES)
+
+
+def test_a_discount_is_proposed_for_the_season_on_screen_only(club: Club) -> None:
+    club.open_next_season()
+    club.choose_action("Alice", "Réduction…")
+    dialog = club.page.findChild(FormDialog)
+    club.qtbot.keyClicks(dialog.form.fields["discount"].control.number, "50")
+    club.click(dialog.record)
+    assert (club.view.season.rows[0].expected, club.totals()) == (20, (0, 130))
 
 
 def test_a_new_season_starts_from_the_rates_too(club: Club) -> None:

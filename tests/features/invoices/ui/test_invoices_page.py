@@ -50,11 +50,11 @@ def test_dues_mention_invoices_only_while_they_are_on(opened: MainWindow, is_ena
     settle(opened)
     opened.go_to(DuesRoute())
     settle(opened)
-    view = opened.current_page().campaign  # type: ignore[attr-defined]
-    due = next(row for row in view.list.model.rows if row.called and not row.is_cancelled)
+    view = opened.current_page().season  # type: ignore[attr-defined]
+    due = next(row for row in view.list.model.rows if row.asked and not row.is_cancelled)
     for texts in (
         [action.text() for action in view.build_row_menu((due,)).actions()],
-        [action.text() for action in view.card.build_more_menu().actions()],
+        [action.text() for action in view.build_more_menu().actions()],
         [column.title() for column in view.list.model.columns],
     ):
         assert any("facture" in text.lower() for text in texts) is is_enabled

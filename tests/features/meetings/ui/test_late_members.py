@@ -63,11 +63,11 @@ def test_every_place_names_the_same_late_members_and_reminds_the_same(opened: Ma
     with app.store.read() as unit:
         roll = load_voters(unit.session, app.today, checks_dues=True, held_on=app.today)
     assert {entry.party_id for entry in roll if entry.unpaid} == late & {entry.party_id for entry in roll}
-    campaign = page(DuesRoute()).campaign
+    campaign = page(DuesRoute()).season
     campaign.list.select_filter("late")
     of_the_year = {due.id for due in dues if due.year == app.today.year}
-    assert {row.id for row in campaign.list.model.shown_rows()} == of_the_year
-    assert sum(year.figure.count for year in app.dues.campaign_detail().late) == len(dues)
+    assert {row.due.id for row in campaign.list.model.shown_rows()} == of_the_year
+    assert {row.id for row in campaign.list.model.rows if row.can_be_reminded} == late
 
     view = page(LateDuesRoute()).debts
     assert {row.id for row in view.list.model.rows if row.late} == late

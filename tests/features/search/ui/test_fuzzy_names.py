@@ -82,7 +82,7 @@ def test_a_payment_never_goes_to_a_name_that_is_only_near(
     typed, _name = typo
     opened.go_to(DuesRoute())
     settle(opened)
-    panel = opened.current_page().campaign.payment  # type: ignore[attr-defined]
+    panel = opened.current_page().season.payment  # type: ignore[attr-defined]
     hands.click(panel.payer)
     hands.press("Ctrl+A")
     hands.type(typed)

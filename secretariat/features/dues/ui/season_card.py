@@ -1,0 +1,133 @@
+"""Show a season's totals above the list of dues, with the buttons that act on the whole season."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import Qt
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_money, join_details
+from secretariat.core.roles import Permission
+from secretariat.features.dues.rows import CampaignRow
+from secretariat.features.dues.rows.scales_and_headcounts import HeadcountTally
+from secretariat.features.dues.rows.season_list import SeasonList, SeasonTotals
+from secretariat.ui.widgets.basic_controls import Pill, button, icon_button, label, row
+from secretariat.ui.widgets.card_figure import CardFigure
+from secretariat.ui.widgets.layout_containers import CardPanel
+
+
+class SeasonCard(CardPanel):
+    """Show the figures of a season and the buttons that apply to it; the owner connects them."""
+
+    def __init__(self, *, has_calls: bool) -> None:
+        super().__init__(margins=(16, 10, 16, 10), spacing=6)
+        self._has_calls = has_calls
+        self._tally = HeadcountTally()
+        self._is_last_call = False
+        self.title = label("", "title")
+        self.closed = Pill(pgettext("campaign", "Closed"))
+        self.seasons = button(_("Another year") if has_calls else _("Another season"), "quiet", icon="down")
+        self.new_season = button(_("New season…"), icon="plus", needs=Permission.MONEY)
+        self.call = button(_("Request the dues"), icon="send", needs=Permission.MONEY)
+        self.missing = button("", icon="people", needs=Permission.MONEY)
+        self.renewal_letter = button(_("Invite to renew"), icon="mail", needs=Permission.MONEY)
+        self.send_calls = button(_("Send the requests"), icon="mail", needs=Permission.MONEY)
+        self.remind = button(pgettext("dues", "Remind"), icon="send", needs=Permission.MONEY)
+        self.more = icon_button("more", _("Other actions"), kind="secondary")
+        self.headcounts = button("", "link", compact=True)
+        self.asked = CardFigure(pgettext("dues", "Requested"), "neutral_fill")
+        self.received = CardFigure(pgettext("dues", "Received"), "ok_fill")
+        self.owed = CardFigure(_("Still to pay"), "info_fill" if has_calls else "bad_fill")
+        self.late = CardFigure(_("Of which late"), "bad_fill")
+        self.apart = label("", "small", wrap=True)
+        self._figures = (self.asked, self.received, self.owed, self.late)
+        actions = (self.new_season, self.call, self.missing, self.renewal_letter, self.send_calls, self.remind)
+        self.add(row(self.title, self.closed, self.seasons, None, *actions, self.more, spacing=8))
+        self.add(row(*self._figures, None, (self.headcounts, Qt.AlignmentFlag.AlignVCenter), spacing=32))
+        self.add(self.apart)
+        self.late.setVisible(has_calls)
+        for widget in (self.closed, self.seasons, self.headcounts, self.apart, *actions):
+            widget.hide()
+
+    def show_season(self, season: SeasonList) -> None:
+        call = season.call
+        self.title.setText(_("Dues {year}", year=season.label))
+        self.closed.setVisible(call is not None and not call.is_open)
+        self.seasons.setVisible(len(season.labels) > 1)
+        self.new_season.setVisible(season.is_new_season_offered and not self._has_calls)
+        self.call.setVisible(self._has_calls and call is None)
+        self.missing.setText(ngettext("Request {count} more due", "Request {count} more dues", season.uncalled_count))
+        self.missing.setVisible(season.uncalled_count > 0)
+        self.renewal_letter.setVisible(season.totals.expected.count > 0 and not self._has_calls)
+        is_unsent = call is not None and call.is_open and call.sent_on is None and season.on <= call.due_on
+        self.send_calls.setVisible(is_unsent)
+        self.remind.setVisible(not is_unsent and any(member.can_be_reminded for member in season.rows))
+        self._is_last_call = call in season.calls[:1]
+        self.show_headcounts(self._tally)
+        self._show_figures(season)
+
+    def show_headcounts(self, tally: HeadcountTally) -> None:
+        """Update the link to the headcounts, which concern only the last call."""
+        self._tally = tally
+        self.headcounts.setText(_format_headcounts_link(tally))
+        self.headcounts.setVisible(self._is_last_call and tally.asked_count > 0)
+
+    def set_compact(self, is_compact: bool) -> None:
+        """Move the counts to tooltips, to leave space for the list in a short window."""
+        for figure in self._figures:
+            figure.set_compact(is_compact)
+
+    def _show_figures(self, season: SeasonList) -> None:
+        totals = season.totals
+        enrolled_count = sum(member.is_enrolled for member in season.rows)
+        paid_count = sum(member.has_paid and not member.owed for member in season.rows)
+        owing_count = sum(member.owed > 0 for member in season.rows)
+        self.asked.show_amount(
+            format_money(totals.asked, totals.currency),
+            ngettext("{count} member enrolled", "{count} members enrolled", enrolled_count),
+        )
+        self.received.show_amount(
+            format_money(totals.received, totals.currency),
+            ngettext("{count} member has paid", "{count} members have paid", paid_count),
+        )
+        self.owed.show_amount(
+            format_money(totals.owed, totals.currency), ngettext("{count} member", "{count} members", owing_count)
+        )
+        late = totals.figures.late
+        self.late.show_amount(
+            format_money(late.amount, totals.currency),
+            ngettext("{count} due", "{count} dues", late.count),
+            tone="bad" if late.count else "",
+        )
+        text = join_details(*_list_call_dates(season.call), *_list_amounts_apart(totals))
+        self.apart.setText(text)
+        self.apart.setVisible(bool(text))
+
+
+def _list_amounts_apart(totals: SeasonTotals) -> list[str]:
+    amounts = (
+        (_("Expected from renewals: {amount}"), totals.expected.amount),
+        (_("Earlier debts: {amount}"), totals.earlier),
+        (_("Received in advance: {amount}"), totals.advances),
+        (_("Unused credit: {amount}"), totals.credit),
+    )
+    return [text.format(amount=format_money(amount, totals.currency)) for text, amount in amounts if amount]
+
+
+def _list_call_dates(call: CampaignRow | None) -> list[str]:
+    if call is None:
+        return []
+    parts = [
+        _("Requested on {day}", day=format_date(call.called_on)),
+        _("due on {due_on}", due_on=format_date(call.due_on)),
+    ]
+    if call.closed_on is not None:
+        parts.append(_("closed on {day}", day=format_date(call.closed_on)))
+    return parts
+
+
+def _format_headcounts_link(tally: HeadcountTally) -> str:
+    if tally.to_correct.count:
+        return _("Headcounts · {count} to correct", count=tally.to_correct.count)
+    if tally.silent_count:
+        return _("Headcounts · {count} without an answer", count=tally.silent_count)
+    return _("Headcounts")

@@ -1,0 +1,216 @@
+"""Define the columns and filters of the list of dues. Where dues are called, it also follows each call."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import date
+from functools import partial
+from operator import attrgetter
+from typing import Any
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import (
+    format_list,
+    format_short_date,
+    format_short_day_month,
+    format_short_money,
+    join_details,
+)
+from secretariat.features.dues.rows import DueRow, format_due_status
+from secretariat.features.dues.rows.season_list import SeasonMemberRow
+from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.dues.rules.scale_brackets import format_bracket
+from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext, format_nonzero_amount
+from secretariat.features.members.text import format_discount
+from secretariat.ui.kit.filtered_list_card import Filter
+from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
+
+UNPAID = "open"
+TO_RENEW = "to_renew"
+EARLIER = "earlier"
+
+_DUE_STYLES = {
+    DuesStatus.UP_TO_DATE: ("ok", "done"),
+    DuesStatus.PARTLY: ("warn", "part"),
+    DuesStatus.DUE: ("info", "wait"),
+    DuesStatus.LATE: ("bad", "act"),
+    DuesStatus.EXEMPT: ("neutral", "none"),
+}
+
+
+def build_season_filters(*, has_calls: bool) -> list[tuple[str, str, Filter]]:
+    """Build the (key, label, predicate) of the list's filters."""
+
+    def is_listed(member: SeasonMemberRow) -> bool:
+        if not member.has_left or member.is_enrolled or member.asked:
+            return True
+        # Where dues are called, former members' earlier debts are followed in « À encaisser ».
+        return member.owed_earlier > 0 and not has_calls
+
+    filters: list[tuple[str, str, Filter]] = [
+        ("all", pgettext("debts", "All"), is_listed),
+        (UNPAID, _("Not paid"), lambda member: member.owed > 0),
+    ]
+    if has_calls:
+        filters += [
+            ("late", pgettext("dues", "Late"), lambda member: member.is_late),
+            ("partly", _("Paid in part"), lambda member: member.owed > 0 and member.has_paid),
+            ("paid", pgettext("season", "Paid"), lambda member: member.is_enrolled and member.owed <= 0),
+            ("promised", pgettext("dues", "Promised"), lambda member: member.owed > 0 and bool(member.due.promised_on)),
+            ("disputed", pgettext("dues", "Disputed"), lambda member: member.owed > 0 and member.due.is_disputed),
+        ]
+    return [
+        *filters,
+        (TO_RENEW, _("To renew"), lambda member: member.is_to_renew),
+        (EARLIER, _("Earlier debts"), lambda member: member.owed_earlier > 0),
+        ("cancelled", pgettext("dues", "Cancelled ones"), lambda member: member.is_cancelled),
+    ]
+
+
+def build_season_columns(context: DuesColumnContext, *, has_calls: bool, has_invoices: bool) -> list[TableColumn]:
+    """Build the list's columns. Those of expected renewals and earlier debts start hidden."""
+
+    def build_amount_column(key: str, title: str, width: int = 88) -> TableColumn:
+        return TableColumn(
+            key=key,
+            title=lambda: title,
+            text=lambda member: format_nonzero_amount(getattr(member, key), context.currency),
+            value=attrgetter(key),
+            width=width,
+            kind="amount",
+        )
+
+    get_status = partial(_get_status, has_calls=has_calls)
+    format_remarks = partial(_format_remarks, context=context, has_calls=has_calls)
+    return [
+        checkbox_column(),
+        TableColumn(
+            key="name",
+            title=lambda: _("Member"),
+            sort=attrgetter("sort_key"),
+            kind="strong",
+            width=184,
+            min_width=150,
+            stretch=1,
+        ),
+        *(_build_call_columns(has_invoices=has_invoices) if has_calls else ()),
+        TableColumn(
+            key="rate",
+            title=lambda: _("Rate"),
+            tip=attrgetter("rate"),
+            width=150,
+            min_width=80,
+            stretch=1,
+            is_hidden=has_calls,
+        ),
+        build_amount_column("asked", pgettext("dues", "Requested")),
+        build_amount_column("paid", pgettext("season", "Paid")),
+        build_amount_column("balance", pgettext("dues", "Left")),
+        TableColumn(
+            key="state",
+            title=lambda: pgettext("dues", "State"),
+            text=lambda member: get_status(member)[0],
+            tone=lambda member: get_status(member)[1],
+            sign=lambda member: get_status(member)[2],
+            width=120 if has_calls else 140,
+            kind="pill",
+        ),
+        replace(build_amount_column("expected", pgettext("renewal", "Expected")), is_hidden=True),
+        replace(build_amount_column("earlier", _("Earlier debts"), 140), is_hidden=True),
+        TableColumn(
+            key="remarks",
+            title=lambda: _("Follow-up") if has_calls else _("Remarks"),
+            text=format_remarks,
+            tip=format_remarks,
+            width=160,
+            min_width=142 if has_calls else 90,
+            stretch=2,
+            kind="muted",
+        ),
+    ]
+
+
+def _build_call_columns(*, has_invoices: bool) -> list[TableColumn]:
+    def build(key: str, title: str, width: int, format_value: Callable[[Any], str] = str, **more: Any) -> TableColumn:
+        def format_cell(member: SeasonMemberRow) -> str:
+            value = _read_due(key, member)
+            return "" if value is None else format_value(value)
+
+        return TableColumn(key=key, title=lambda: title, text=format_cell, width=width, kind="muted", **more)
+
+    get_headcount = partial(_read_due, "headcount")
+    columns = [
+        build("number", _("N°"), 64, is_hidden=True),
+        build("reference", _("Reference"), 128),
+        build("bracket", _("Bracket"), 66, format_bracket, sort=get_headcount),
+        build("headcount", _("Headcount"), 76, value=get_headcount, align="right", is_hidden=True),
+        build("due_on", _("Due date"), 94, format_short_date, value=partial(_read_due, "due_on"), is_hidden=True),
+    ]
+    if has_invoices:
+        columns.append(build("invoice", _("Invoice"), 128, is_hidden=True))
+    return columns
+
+
+def _read_due(name: str, member: SeasonMemberRow) -> Any:
+    return None if member.due is None else getattr(member.due, name)
+
+
+def _get_status(member: SeasonMemberRow, *, has_calls: bool) -> tuple[str, str, str]:
+    """Return the (text, tone, symbol) of a member's status badge."""
+    if member.is_to_renew:
+        return _("To renew"), "info", "wait"
+    if member.due is not None and (has_calls or member.is_cancelled):
+        return format_due_status(member.due), *_DUE_STYLES[member.due.standing]
+    if member.owed and member.has_paid:
+        return _("Paid in part"), "warn", "part"
+    if member.owed:
+        return _("Not paid"), *_DUE_STYLES[DuesStatus.LATE if member.is_late else DuesStatus.DUE]
+    if member.has_paid:
+        return pgettext("season", "Paid"), "ok", "done"
+    if member.lacks_rate:
+        return _("No rate"), "warn", "act"
+    if not member.is_enrolled:
+        return pgettext("season", "Not enrolled"), "neutral", "none"
+    if member.due is None:
+        return pgettext("rate", "Free"), "neutral", "none"
+    return _("Nothing to pay"), "neutral", "none"
+
+
+def _format_remarks(member: SeasonMemberRow, *, context: DuesColumnContext, has_calls: bool) -> str:
+    remarks = []
+    due = member.due
+    if due is not None:
+        remarks.append(_format_follow_up(due, context.today, has_calls=has_calls))
+    if has_calls and member.is_to_renew:
+        remarks.append(_("{amount} expected", amount=format_short_money(member.expected, context.currency)))
+    if member.discount is not None:
+        remarks.append(_("Discount of {size}", size=format_discount(member.discount, context.currency)))
+    if member.shared_with:
+        remarks.append(_("With {names}", names=format_list(member.shared_with)))
+    if member.has_left:
+        remarks.append(_("Has left the association"))
+    if member.owed and due is not None and due.kept_until is not None:
+        remarks.append(_("Cheque for {day}", day=format_short_day_month(due.kept_until, context.today)))
+    if member.credit:
+        remarks.append(_("Credit of {amount}", amount=format_short_money(member.credit, context.currency)))
+    return join_details(*remarks)
+
+
+def _format_follow_up(due: DueRow, today: date, *, has_calls: bool) -> str:
+    """Format the latest event of a due, such as « Promesse · 30 juin » or « Appel · 4 janv. »."""
+    if due.is_cancelled:
+        return due.reason
+    if due.balance > 0 and due.is_disputed:
+        return _("Disputed")
+    if due.balance > 0 and due.promised_on is not None:
+        return _("Promise · {day}", day=format_short_day_month(due.promised_on, today))
+    if due.balance > 0 and due.reminded_on is not None and due.reminded_on >= (due.last_paid_on or due.reminded_on):
+        return _("Reminder · {day}", day=format_short_day_month(due.reminded_on, today))
+    if not has_calls:
+        return ""
+    if due.last_paid_on is not None:
+        return _("Received · {day}", day=format_short_day_month(due.last_paid_on, today))
+    if due.last_sent_on is None:
+        return _("Calculated · {day}", day=format_short_day_month(due.called_on, today))
+    return _("Request · {day}", day=format_short_day_month(due.last_sent_on, today))
