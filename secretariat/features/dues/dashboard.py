@@ -136,6 +136,7 @@ def iter_other_debt_todos(debts: DebtsDetail, *, has_list: bool) -> Iterator[Tod
 def _build_letters_todo(
     key: str, title: str, rows: Sequence[DebtRow], debts: DebtsDetail, verb: str, route: Route
 ) -> TodoItem:
+    years = sorted({due.label for row in rows for due in row.dues if due.overdue and not due.is_automatic})
     return TodoItem(
         key=key,
         urgency=Urgency.URGENT,
@@ -143,7 +144,7 @@ def _build_letters_todo(
         icon="alert",
         tone="bad",
         title=title,
-        detail=_format_overdue_total(rows, debts),
+        detail=join_details(_format_overdue_total(rows, debts), ", ".join(years)),
         is_late=True,
         verb=verb,
         route=route,
@@ -152,9 +153,9 @@ def _build_letters_todo(
 
 
 def _format_overdue_total(rows: Iterable[DebtRow], debts: DebtsDetail) -> str:
-    """Format what is late, with earlier debts apart as in the list of dues."""
+    """Format what is late, as the list that it leads to does: a club's earlier debts are apart."""
     dues = [due for row in rows for due in row.dues if due.overdue]
-    earlier = sum((due.overdue for due in dues if due.ends_on < debts.on), ZERO)
+    earlier = sum((due.overdue for due in dues if due.is_automatic and due.ends_on < debts.on), ZERO)
     running = sum((due.overdue for due in dues), ZERO) - earlier
     return join_details(
         _("{amount} late", amount=format_money(running, debts.currency)) if running else "",
@@ -389,6 +390,10 @@ def build_dues_figure(totals: SeasonTotals, *, has_calls: bool) -> KeyFigure:
     elif totals.credit and not has_calls:
         sentence = _("{text} (+ {amount} of credit)", text=sentence, amount=format_money(totals.credit, currency))
     left = _("{amount} left to pay", amount=format_money(totals.owed, currency)) if totals.owed else ""
+    if has_calls and figures.late.amount:
+        left = _("{amount} late", amount=format_money(figures.late.amount, currency))
+    elif has_calls:
+        left = _("{amount} to come", amount=format_money(totals.owed, currency))
     shares = (
         ChartShare(value=float(totals.received), token="ok_fill"),
         ChartShare(value=float(figures.to_come.amount), token="info_fill", text="" if figures.late.amount else left),

@@ -13,6 +13,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
+from secretariat.features.dues.routes import CampaignYearRoute
 from secretariat.features.dues.rows import SeasonDraft
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
@@ -186,6 +187,7 @@ class NewSeasonDialog(ModalDialog):
         )
         super().__init__(parent, _("New season {year}", year=period.label), dates, size=QSize(680, 620))
         self._context = context
+        self.accepted.connect(lambda: context.go_to(CampaignYearRoute(period.year)))
         self.prices = SeasonPricesForm(context)
         self.editor = self.prices.rates
         self.prices.set_season(season)
