@@ -1,6 +1,7 @@
 """Open the demo (``python run.py``) or run the tests (``python run.py test``), installing dependencies first.
 
-``python run.py test --all`` adds the slow tests, with PostgreSQL and Chromium; other arguments go to pytest.
+``python run.py test --all`` adds the slow tests, with PostgreSQL and Chromium. ``python run.py test dues`` runs every
+test about the features that it names. Other arguments go to pytest.
 
 The environment is in ``.run``, which may be deleted at any time. This file runs before anything is installed, so it
 uses only the standard library, must parse on unsupported Python versions, and hard-codes its French messages.

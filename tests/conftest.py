@@ -9,6 +9,7 @@ import logging
 import os
 import shutil
 from collections.abc import Iterator
+from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
@@ -21,12 +22,14 @@ from secretariat.core.catalogues import compile_beside, compiled_name
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import set_language
 from secretariat.core.resources import resource_path
+from secretariat.db.file_lineage_check import get_file_signature
 from secretariat.db.store import Store
 from tests.helpers import postgresql
 from tests.helpers.cli.runner import CliResult, Run
 from tests.helpers.ram_disk import find_ram_disk
 from tests.helpers.reusable_database import NAME, get_reusable_database
-from tests.helpers.setup_cache import build_file_once, cache_migrated_schema
+from tests.helpers.selection import Selection, is_slow
+from tests.helpers.setup_cache import build_file_once, cache_migrated_schema, skip_file_checks
 from tests.helpers.sql_cache import share_compiled_statements
 
 pytest.register_assert_rewrite("tests.helpers.services", "tests.helpers.ui")
@@ -43,32 +46,40 @@ if memory := find_ram_disk():  # tests need no durability, so keep their files i
     os.environ.setdefault("PYTEST_DEBUG_TEMPROOT", str(memory))
 gc.set_threshold(50_000)
 _workstation_numbers = itertools.count()
+_SELECTION = pytest.StashKey[Selection]()
+_TARGET_SIGNATURE = pytest.StashKey[tuple[int, ...]]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--all", action="store_true", help="also run the tests marked slow")
 
 
+def pytest_configure(config: pytest.Config) -> None:
+    """Replace the features on the command line with the places that hold their tests."""
+    selection = Selection.parse(config.args, config.invocation_params.dir, has_slow_tests=config.getoption("--all"))
+    config.stash[_SELECTION] = selection
+    config.args = selection.list_arguments()
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Save the time of importing files in which no test would run."""
+    return config.stash[_SELECTION].can_skip(collection_path) or None  # False would overrule ``--ignore``
+
+
 @pytest.hookimpl(tryfirst=True)  # before ``-m slow`` reads the markers
-def pytest_collection_modifyitems(session: pytest.Session, config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Deselect slow tests, unless ``--all`` is given or their file is named on the command line."""
-    selected, deselected = [], []
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Mark the slow tests, and keep the tests that the command line asks for."""
+    selected = []
+    deselected = []
     for item in items:
-        if _is_slow(item):
+        if is_slow(item):
             item.add_marker(pytest.mark.slow)
-            if not config.getoption("--all") and not session.isinitpath(item.path):
-                deselected.append(item)
-                continue
-        selected.append(item)
+        if config.stash[_SELECTION].includes(item):
+            selected.append(item)
+        else:
+            deselected.append(item)
     items[:] = selected
     config.hook.pytest_deselected(items=deselected)
-
-
-def _is_slow(item: pytest.Item) -> bool:
-    markers = {marker.name for marker in item.iter_markers()}
-    if markers & {"slow", "postgresql", "browser"}:
-        return True
-    return item.path.parent.name == "ui" and "smoke" not in markers
 
 
 def pytest_sessionstart() -> None:
@@ -173,6 +184,7 @@ def target(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
     if getattr(request, "param", "sqlite") == "sqlite":
         file = tmp_path / "test.secretariat"
         shutil.copy(request.getfixturevalue("empty_file"), file)
+        request.node.stash[_TARGET_SIGNATURE] = get_file_signature(file)
         yield str(file)
         return
     pattern: str = request.getfixturevalue("server")
@@ -190,11 +202,15 @@ def clock() -> FixedClock:
 
 
 @pytest.fixture
-def app(target: str, clock: FixedClock) -> Iterator[Application]:
+def app(target: str, clock: FixedClock, request: pytest.FixtureRequest) -> Iterator[Application]:
     """Yield an application open on an empty database."""
-    application = Application(Store.open(target, clock=clock, actor="Camille Morel", workstation="seat-1"))
+    is_untouched = request.node.stash.get(_TARGET_SIGNATURE, None) == get_file_signature(target)
+    with skip_file_checks() if is_untouched else nullcontext():
+        store = Store.open(target, clock=clock, actor="Camille Morel", workstation="seat-1")
+    application = Application(store)
     yield application
-    application.close_without_backup()  # skips the backup on close, which has its own tests
+    with skip_file_checks():
+        application.close_without_backup()  # skips the backup on close, which has its own tests
 
 
 @pytest.fixture

@@ -5,8 +5,8 @@ from __future__ import annotations
 import copy
 import os
 import sqlite3
-from collections.abc import Callable
-from contextlib import closing
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
 from functools import wraps
 from pathlib import Path
 from typing import Any, ParamSpec, TypeVar
@@ -94,6 +94,19 @@ def cache_migrated_schema() -> None:
             snapshots.append(snapshot_database(engine))
 
     migrate.migrate = migrate_or_restore
+
+
+@contextmanager
+def skip_file_checks() -> Iterator[None]:
+    """Open or close a store without checking or sealing its file; each of these steps parses the whole schema.
+
+    Only for a fixture that opens an untouched copy of a template, or closes a file that nothing will read again.
+    """
+    with pytest.MonkeyPatch.context() as patch:
+        for name in ("check_database_file", "_detect_alteration", "write_checksum"):
+            patch.setattr(f"secretariat.db.store.{name}", lambda _file: False)
+        patch.setattr(migrate, "needs_migration", lambda _engine, _name: False)
+        yield
 
 
 def snapshot_database(engine: Engine) -> RestoreSnapshot:

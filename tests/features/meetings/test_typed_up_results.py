@@ -31,6 +31,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.setup_cache import cached_setup
 
 
 @dataclass
@@ -77,6 +78,11 @@ class Assembly:
 
 @pytest.fixture
 def assembly(app: Application) -> Assembly:
+    return Assembly(app, *_begin_minutes(app))
+
+
+@cached_setup
+def _begin_minutes(app: Application) -> tuple[int, list[int], int, int]:
     create_club(app)
     people = [add_person(app, f"Anne {letter}ubert") for letter in "ABCDFGHJLM"]
     command = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today - timedelta(days=11), starts=None)
@@ -90,7 +96,7 @@ def assembly(app: Application) -> Assembly:
     app.meetings.admit_voters(meeting, people)
     app.minutes.begin_minutes(meeting)
     app.minutes.correct_opening(CorrectOpening(meeting_id=meeting, chaired_by="Anne Aubert", secretary=""))
-    return Assembly(app, meeting, people, budget, election)
+    return meeting, people, budget, election
 
 
 def test_signing_needs_every_result_but_no_convocation_or_secretary(assembly: Assembly) -> None:

@@ -43,6 +43,7 @@ from secretariat.features.members.commands import (
 )
 from secretariat.features.members.rules import ContactRoleKind, State
 from secretariat.hookspecs.search import SearchEntry, SearchGroup
+from tests.helpers.setup_cache import cached_setup
 from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.both_databases
@@ -57,7 +58,12 @@ def new(name: str, category: int, **changes: object) -> NewMemberData:
 
 @pytest.fixture
 def cluster(app: Application) -> dict[str, int]:
-    """Four members of two départements: one paid, one late, one candidate, one without anything told."""
+    return _create_cluster(app)
+
+
+@cached_setup
+def _create_cluster(app: Application) -> dict[str, int]:
+    """Create four members of two départements: one paid, one late, one candidate, one without anything told."""
     companies = app.members.save_category(SaveCategory(name="Entreprises"))
     julien = NewContact(
         first_name="Julien",
