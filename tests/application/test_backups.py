@@ -26,6 +26,8 @@ from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation, SetTemplate, UpdateAssociation
 from secretariat.features.association.rules import Territory
 
+pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+
 
 @pytest.fixture
 def app(empty_file: Path, tmp_path: Path, clock: FixedClock, monkeypatch: pytest.MonkeyPatch) -> Iterator[Application]:

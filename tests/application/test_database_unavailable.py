@@ -27,6 +27,8 @@ from secretariat.db.store import Store
 from secretariat.db.verified_copy import copy_database
 from secretariat.features.members.models import Category
 
+pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+
 
 def test_a_file_held_by_another_program_is_busy_and_not_damaged(
     empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

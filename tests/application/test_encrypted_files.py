@@ -34,6 +34,8 @@ from secretariat.features.members.models import Category
 from tests.helpers.encrypted_files import PAGE_SIZE, encrypt_file, read_clear_pages
 from tests.helpers.writer_process import PROCESSES
 
+pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+
 NOW = datetime(2027, 6, 1, 12, tzinfo=UTC)
 SECRET = "Marguerite Dupuis"
 LONG_NAME = "long " * 4_000 + "THE END"  # stored twice: in an index, then in its row

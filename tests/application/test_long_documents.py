@@ -6,6 +6,7 @@ import io
 from itertools import combinations
 
 import pypdfium2
+import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -21,6 +22,8 @@ from tests.helpers.services.board_meeting_scenario import vote
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.meetings_sample import HONORARY, prepare
 from tests.helpers.services.voting_sample import board_in_session
+
+pytestmark = pytest.mark.slow  # scenarios across features
 
 MEMBERS = 400
 LONG = "Groupement des entreprises numériques, des écoles et des laboratoires du Massif central et de ses vallées"

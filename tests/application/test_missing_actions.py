@@ -34,6 +34,8 @@ from tests.helpers.versions import (
     pay_and_close,
 )
 
+pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+
 posix_only = pytest.mark.skipif(sys.platform == "win32", reason="Windows does not replace a file that is open")
 
 

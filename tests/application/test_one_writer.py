@@ -20,6 +20,8 @@ from secretariat.db.writer_note import FileInUseError, get_note_file
 from tests.helpers.cli.runner import Run
 from tests.helpers.versions import create_small_association, on_other_computer, open_as, pay, pay_and_close
 
+pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+
 
 @pytest.fixture
 def file(run: Run, tmp_path: Path) -> Path:

@@ -27,6 +27,8 @@ from secretariat.db.verified_copy import DamagedSourceError, copy_database
 from secretariat.features.members.models import Category
 from tests.helpers.encrypted_files import FILE_KINDS, copy_as, read_clear_pages
 
+pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+
 NOW = datetime(2027, 6, 1, 12)
 ROWS = 3_000
 PAGE = 4_096

@@ -40,6 +40,8 @@ from secretariat.features.association.user_accounts import SaveUserAccount
 from tests.helpers.services.mail_sample import add_recipient, build_email, queue_messages, states
 from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
 
+pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+
 ROOT = Path(__file__).resolve().parents[2]
 
 

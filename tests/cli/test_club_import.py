@@ -4,7 +4,11 @@ import json
 from decimal import Decimal
 from pathlib import Path
 
+import pytest
+
 from tests.helpers.cli.runner import Run
+
+pytestmark = pytest.mark.slow  # imports of whole files
 
 LIST = """Nom;Prénom;Adresse;CP;Tarif;Payé
 BARBIER;Paul;4 impasse du Moulin;35830;couple;65

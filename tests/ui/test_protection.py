@@ -105,7 +105,6 @@ def type_new_member(window: MainWindow, qtbot: QtBot, name: str) -> None:
     window._save_drafts()
 
 
-@pytest.mark.smoke
 @pytest.mark.usefixtures("unlocking")
 def test_no_file_holds_a_name_address_or_iban_after_encryption(
     opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch

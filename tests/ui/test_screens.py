@@ -24,7 +24,7 @@ pytestmark = pytest.mark.leaves_home
 # What the title bar and a task bar leave of 1366×768, of 1280×720 and of 1920×1080 at 150 % (in logical pixels, the
 # lower of the two), and the screen of 1366×768 at 150 %.
 LOOKS = [
-    pytest.param(((1366, 688), "light"), marks=pytest.mark.smoke),
+    ((1366, 688), "light"),
     ((1280, 640), "light"),
     ((911, 512), "light"),
     ((911, 512), "dark"),

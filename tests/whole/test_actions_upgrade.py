@@ -20,6 +20,8 @@ from secretariat.features.tasks.commands import SaveTask
 from secretariat.features.tasks.rules import TaskState, TaskTerm
 from tests.helpers.revisions import close_old_store, create_at_revision, open_old_store
 
+pytestmark = pytest.mark.slow  # upgrades of old files
+
 _ANY = {bool: False, int: 1, str: "", date: date(2027, 1, 1)}
 _SALON = {"name": "Salon", "objective_id": 1, "person_id": 1, "horizon": "medium", "state": "in_progress"}
 _DROPPED = {"state": "dropped", "closed_on": date(2027, 3, 1), "standing": "Trois inscrits."}

@@ -11,6 +11,8 @@ from secretariat.db.store import Store
 from tests.helpers.revisions import create_at_revision
 from tests.helpers.whole.migrations import _insert
 
+pytestmark = pytest.mark.slow  # upgrades of old files
+
 SUBJECTS = {
     "Approbation du procès-verbal de l’assemblée du 18 juin 2026": "minutes",
     "Comptes 2026": "accounts",

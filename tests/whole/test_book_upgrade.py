@@ -26,6 +26,8 @@ from secretariat.features.finance.rules import AccountingBasis
 from secretariat.features.finance.rules.entries import PostingTarget, TargetKind
 from tests.helpers.revisions import create_at_revision
 
+pytestmark = pytest.mark.slow  # upgrades of old files
+
 _NUMBERS = {
     PostingTarget(TargetKind.RECEIVABLE): "411000",
     PostingTarget(TargetKind.CREDIT): "419100",

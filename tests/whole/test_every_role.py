@@ -15,6 +15,8 @@ from secretariat.db.model_base import Base
 from secretariat.db.permissions import SUPPORT_TABLES, find_needed_permission, get_declared_permission
 from tests.helpers.whole.role_trials import list_write_sites
 
+pytestmark = pytest.mark.slow  # scenarios across features
+
 _SCENARIOS = Path(__file__).with_name("role_scenarios.txt")
 _TRIED_OTHERWISE = {
     "db/undo:undo": "tried after each action",

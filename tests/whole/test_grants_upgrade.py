@@ -17,6 +17,8 @@ from secretariat.features.grants.rules import GrantStepKind
 from secretariat.features.grants.service import GrantsService
 from tests.helpers.revisions import create_at_revision
 
+pytestmark = pytest.mark.slow  # upgrades of old files
+
 _ANY = {bool: False, int: 0, str: "", date: date(2025, 1, 1)}
 _GRANT = {"funder_id": 1, "action_id": 1, "aid": "money", "year_from": 2025, "gap_percent": 10, "asked": 100}
 

@@ -15,6 +15,8 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.meetings.rules import MinutesState
 from tests.helpers.revisions import create_at_revision
 
+pytestmark = pytest.mark.slow  # upgrades of old files
+
 _MEETING = """
     INSERT INTO meeting (id, version, reference, body_id, kind, title, held_on, starts, time_zone, room, street,
         postcode, city, video_link, rank, convened_by, candidacy_text, state, minutes_state)

@@ -13,7 +13,10 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.bank.service import BankService
 
 REAL = Path(__file__).resolve().parents[3] / "shared" / "real"
-pytestmark = pytest.mark.skipif(not REAL.is_dir(), reason="the folder of real files is not beside this checkout")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(not REAL.is_dir(), reason="the folder of real files is not beside this checkout"),
+]  # imports of whole files
 EXPECTED = {
     "hitobito_list.csv": 4,
     "etalab_sample_etablissements_OK.csv": 3,

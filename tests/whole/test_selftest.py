@@ -15,6 +15,8 @@ import pytest
 from secretariat import selftest
 from secretariat.selftest import FAILED, PASSED, UNWRITABLE, run_self_test
 
+pytestmark = pytest.mark.slow  # scenarios across features
+
 
 def _ends(*arguments: str, **environment: str) -> int:
     given = os.environ | {"QT_QPA_PLATFORM": "offscreen"} | environment

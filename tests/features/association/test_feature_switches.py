@@ -9,6 +9,8 @@ import pytest
 
 from tests.helpers.cli.runner import Run
 
+pytestmark = pytest.mark.slow  # scenarios across features
+
 
 @pytest.fixture
 def file(run: Run, tmp_path: Path) -> Path:

@@ -235,6 +235,7 @@ def test_every_proposal_adds_up_to_its_line_and_gives_four_reasons_at_most() -> 
             assert 0 < len([format_match_clue(clue, "EUR") for clue in proposal.clues]) <= 4
 
 
+@pytest.mark.slow
 def test_nine_lines_in_ten_are_right_at_first_sight_and_none_is_certain_and_wrong() -> None:
     scores = score_matching(range(100 if os.environ.get("SECRETARIAT_PROOFS") else 10))
     assert scores["wrong"] == 0

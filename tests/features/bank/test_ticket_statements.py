@@ -31,6 +31,8 @@ from tests.helpers.services.tickets_sample import (
     ticket,
 )
 
+pytestmark = pytest.mark.slow  # imports of whole files
+
 NADIA = "nadia@cobalt.example"
 ORDER = (
     ticket(6, "Nadia Nasri", NADIA, number=61, meal="sans gluten"),

@@ -19,6 +19,8 @@ from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.import_files import create_association, csv_file
 from tests.helpers.tables import assert_undoable
 
+pytestmark = pytest.mark.slow  # imports of whole files
+
 NAMES = ("Atelier Brume", "Caillou & Fils", "Nacelle")  # 600, 300 and 1 200 € are called from them
 
 

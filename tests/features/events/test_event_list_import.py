@@ -40,7 +40,7 @@ from tests.helpers.services.tickets_sample import (
 )
 from tests.helpers.tables import assert_undoable, dump_tables
 
-pytestmark = pytest.mark.both_databases
+pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # imports of whole files
 
 WAITING, GONE, PRESENT = RegistrationState.WAITING, RegistrationState.CANCELLED, RegistrationState.PRESENT
 DONE, UNNAMED = "Eventbrite Completed,EUR", ",".join(["Info Requested"] * 3)

@@ -17,6 +17,8 @@ from secretariat.features.finance.rules import AccountingBasis
 from secretariat.features.finance.rules.entries import TargetKind
 from tests.helpers.revisions import create_at_revision
 
+pytestmark = pytest.mark.slow  # upgrades of old files
+
 LOCKED_UNTIL, LOCKED_DAY, OPEN_DAY = date(2026, 12, 31), date(2026, 11, 5), date(2027, 3, 5)
 # name: (event, state, kept, typed payments as (cents, method), bank lines as (cents, text), paid, left)
 PLACES = {

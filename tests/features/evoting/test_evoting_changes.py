@@ -29,6 +29,8 @@ from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.evoting_sample import EvotingSample, build_vote_file, counts, prepare_evoting
 from tests.helpers.services.voting_sample import add_resolution
 
+pytestmark = pytest.mark.slow  # imports of whole files
+
 FIRST, BOARD = "Numéro;Rapport moral", "Numéro;Élection du conseil"
 NAMES = ("Lucie Vannier", "Hugo Pelletan", "Omar Sablier")
 

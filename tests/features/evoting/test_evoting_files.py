@@ -40,6 +40,8 @@ from tests.helpers.services.evoting_sample import (
 )
 from tests.helpers.services.voting_sample import add_resolution
 
+pytestmark = pytest.mark.slow  # imports of whole files
+
 RECORDS = "belenios-emargement.txt"
 # The files, the tool, what one choice is needed for, and the totals of the resolutions that they are about.
 TOOLS: list[tuple[tuple[str, ...], str, str, list[tuple[int, ...]]]] = [

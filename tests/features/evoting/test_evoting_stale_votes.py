@@ -21,6 +21,8 @@ from secretariat.features.meetings.voting.service.base_and_state_checks import V
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.evoting_sample import EVENING, EvotingSample, build_vote_file, prepare_evoting
 
+pytestmark = pytest.mark.slow  # imports of whole files
+
 FIRST = "Numéro;Rapport moral"
 
 

@@ -41,7 +41,7 @@ from tests.helpers.services.mail_sample import (
 )
 from tests.helpers.workstations import other_workstation
 
-pytestmark = pytest.mark.both_databases
+pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # mail delivery
 
 Serve = Callable[..., MailServer]
 

@@ -46,6 +46,8 @@ from tests.helpers.microsoft_servers import (
 )
 from tests.helpers.services.mail_sample import add_association, add_recipient, build_email, queue_messages, states
 
+pytestmark = pytest.mark.slow  # mail delivery
+
 
 @pytest.fixture
 def microsoft(monkeypatch: pytest.MonkeyPatch) -> Iterator[FakeMicrosoft]:

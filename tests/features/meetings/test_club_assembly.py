@@ -22,6 +22,8 @@ from tests.helpers.club import create_club
 from tests.helpers.families import Families, add_families, add_person
 from tests.helpers.proofreading import extract_pdf_text
 
+pytestmark = pytest.mark.slow  # whole meetings
+
 REPRESENTED = "représenté par son responsable légal, Sophie Martin"
 
 

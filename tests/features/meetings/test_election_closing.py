@@ -30,6 +30,8 @@ from tests.helpers.services.voting_elections import add_election, count, stand
 from tests.helpers.services.voting_sample import VotingSample, board_in_session
 from tests.helpers.tables import assert_undoable
 
+pytestmark = pytest.mark.slow  # whole meetings
+
 
 def hold_round(board: VotingSample, clock: FixedClock, election: int, votes: dict[int, int]) -> None:
     """Open, count and close a round, advancing the clock by 15 minutes."""

@@ -36,6 +36,8 @@ from tests.helpers.minute_book import forge_minute_book, seal_in_legacy_format, 
 from tests.helpers.services.after_the_assembly import held, next_assembly
 from tests.helpers.services.minute_book import change
 
+pytestmark = pytest.mark.slow  # whole meetings
+
 
 @pytest.fixture
 def target(empty_file: Path, tmp_path: Path) -> Iterator[str]:

@@ -34,6 +34,8 @@ from tests.helpers.services.voting_methods import HOURS, VERSIONS, count, opened
 from tests.helpers.services.voting_sample import VotingSample, add_resolution, board_in_session
 from tests.helpers.tables import assert_undoable
 
+pytestmark = pytest.mark.slow  # whole meetings
+
 
 def first_page(board: VotingSample, election: int = 0) -> str:
     file, writing = io.BytesIO(), board.app.minutes

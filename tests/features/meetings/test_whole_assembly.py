@@ -41,7 +41,7 @@ from tests.helpers.services.assembly_sample import AssemblySample, create_assemb
 from tests.helpers.services.meetings_sample import mark_convocations_sent
 from tests.helpers.services.whole_assembly import extract_pdf_text
 
-pytestmark = pytest.mark.both_databases
+pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # whole meetings
 
 HELD_ON = date(2027, 6, 17)
 ROOM, REMOTE, PROXIES = 110, 10, 12

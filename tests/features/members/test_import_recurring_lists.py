@@ -52,7 +52,10 @@ class Office:
         return next(row.state for row in self.app.overview.rows() if row.name == name)
 
 
-pytestmark = pytest.mark.parametrize("office", ["in memory", "on the disk"], indirect=True)
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.parametrize("office", ["in memory", "on the disk"], indirect=True),
+]  # imports of whole files
 
 
 @pytest.fixture

@@ -15,6 +15,8 @@ from secretariat.features.members.rules import PartyKind, State
 from secretariat.features.members.rules.errors import NotMemberListError
 from tests.helpers.services.import_files import counts, create_association, csv_file, names
 
+pytestmark = pytest.mark.slow  # imports of whole files
+
 
 def _imported(app: Application, folder: Path, *rows: tuple[str, ...], name: str = "liste.csv") -> ImportReport:
     return create_association(app).imports.import_file(csv_file(folder / name, rows))

@@ -16,7 +16,10 @@ from tests.helpers.tables import dump_tables
 
 REAL = Path(__file__).resolve().parents[4] / "shared" / "real" / "members"
 LISTS = sorted(REAL.glob("*.csv"))
-pytestmark = pytest.mark.skipif(not LISTS, reason="the folder of real files is not beside this checkout")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(not LISTS, reason="the folder of real files is not beside this checkout"),
+]  # imports of whole files
 
 
 def _members(app: Application) -> list[tuple[str, str, str, str]]:

@@ -23,6 +23,8 @@ from tests.helpers.services.grants import granted
 from tests.helpers.services.privacy_sample import GUEST, attach_file, find_person
 from tests.helpers.services.tickets_sample import HELLOASSO, build_list_import, prepare_workshop, ticket
 
+pytestmark = pytest.mark.slow  # scenarios across features
+
 
 @pytest.fixture
 def her(app: Application, clock: FixedClock) -> list[int]:

@@ -47,7 +47,7 @@ from tests.helpers.services.meetings_sample import build_assembly
 from tests.helpers.services.privacy_sample import find_person
 from tests.helpers.statutes import record_usual_statutes
 
-pytestmark = pytest.mark.both_databases
+pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # scenarios across features
 
 LONG_AGO, THEN = date(2020, 3, 1), datetime(2025, 1, 1, tzinfo=UTC)
 TODAY = date(2027, 6, 1)

@@ -36,6 +36,8 @@ from tests.helpers.pdf.pdf_samples import find_printed_bounds, flat, render_grey
 from tests.helpers.services.committee_terms import person
 from tests.helpers.services.dues_letters_sample import create_debtors
 
+pytestmark = pytest.mark.slow  # scenarios across features
+
 MARCH = date(2026, 3, 10)
 
 

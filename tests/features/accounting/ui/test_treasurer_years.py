@@ -32,8 +32,6 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.treasurer_driver import Treasurer, cells, morning, texts
 from tests.helpers.ui.windows import preview_shown
 
-pytestmark = pytest.mark.smoke
-
 EMPLOYEES = {"Alizé": 4, "Brume": 12, "Caillou": 9, "Dolmen": 30, "Estive": 15, "Fougère": 3, "Granit": 25}
 # 4 050 + 3 680 called; 1 000 + 1 500 + 150 + 620 received, Fougère's cheque among them: it came back in January.
 SUM_OF_2026 = "0 + 7730 (15) − 3270 (8) + 0 = 4460 (7)"

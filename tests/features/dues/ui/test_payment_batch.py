@@ -90,7 +90,6 @@ def field_message(batch: PaymentBatchView, control: object) -> str:
     return " ".join(batch.row.fields[control].message.split())  # type: ignore[index]
 
 
-@pytest.mark.smoke
 def test_forty_cheques_are_typed_totalled_and_slipped_in_twelve_keys_each(
     window: MainWindow, home: Path, hands: SimulatedUser
 ) -> None:

@@ -28,8 +28,6 @@ from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
 
-pytestmark = pytest.mark.smoke
-
 OPEN: dict[str, Callable[[MembersPage], LabelSheetDialog]] = {
     "labels": lambda page: AddressLabelsDialog(page, page.view.shown_rows()[:30]).begin(),
     "cards": lambda page: MembershipCardsDialog(page, page.context).begin(),
