@@ -102,6 +102,7 @@ class NewPaymentRoute(DuesRoute):
     permission = Permission.MONEY
 
     party_id: int | None = None
+    year: int | None = None  # of the season paid
 
 
 @dataclass(frozen=True)

@@ -29,9 +29,9 @@ from secretariat.features.bank.queries.matching_context import select_bank_movem
 from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, DIRECT_DEBIT_PATTERN, extract_payer_name
 from secretariat.features.bank.rules.matching_types import BankLineShare, BankMovement, Counterpart, MatchKind
 from secretariat.features.dues.queries import load_open_charges
-from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rules import split_payment
-from secretariat.features.dues.service.enrolling import enrol
+from secretariat.features.dues.rules import Charge, split_payment
+from secretariat.features.dues.service.due_changes import lock_due_creation
+from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.finance.commands import SplitDraft
 from secretariat.features.finance.models import Account, Payment, Receivable, Reversal, Transaction
 from secretariat.features.finance.mutations import (
@@ -86,7 +86,10 @@ class BankMatchRecorder:
         if len(self.lines) != len(commands):
             raise NotFoundError(N_("This line no longer exists or was chosen twice. Check the list."))
         shares = [share for command in commands for share in command.shares]
-        self._call_newcomers({share.party_id: share.amount for share in shares if share.is_called})
+        lock_due_creation(unit)
+        first_day = min(map(self._get_booking_date, self.lines.values()), default=today)  # no payment predates its due
+        self._enrolment = PayerEnrolment(unit, first_day)
+        self._enrol_payers([share for share in shares if share.is_called])
         self._balances: dict[int, Decimal] = {}
         for condition in iter_id_filters(Receivable.id, {share.receivable_id or 0 for share in shares}):
             # Lock first: another workstation may be paying them.
@@ -94,11 +97,10 @@ class BankMatchRecorder:
             ledger = BalanceSql(Receivable, LATEST, condition)
             self._balances |= dict(unit.session.execute(ledger.select(Receivable.id, ledger.balance)).all())
 
-    def _call_newcomers(self, amounts: dict[int | None, Decimal]) -> None:
-        if paid_amounts := {party_id: amount for party_id, amount in amounts.items() if party_id}:
-            first = min(map(self._get_booking_date, self.lines.values()))  # so that no payment predates its due
-            terms = load_season_terms(self._unit.session, self._today, on=first)
-            enrol(self._unit, terms, paid_amounts, is_from_payment=True, paid_amounts=paid_amounts)
+    def _enrol_payers(self, shares: Sequence[BankLineShare]) -> None:
+        for year in dict.fromkeys(share.year for share in shares):
+            amounts = {share.party_id: share.amount for share in shares if share.party_id and share.year == year}
+            self._enrolment.enrol(amounts, year, paid_amounts=amounts)
 
     def apply(self) -> list[int]:
         """Record the transactions and the matches, and return the ids of the matches."""
@@ -108,6 +110,7 @@ class BankMatchRecorder:
             common = {"line_id": line.id, "matched_by": self._unit.actor, "matched_on": self._today}
             links = self._iter_links(line, command.shares)
             rows += (common | link._asdict() | {"rank": rank} for rank, link in enumerate(links))
+        self._enrolment.link_payments([row["transaction_id"] for row in rows if row["is_recorded"]])
         return self._unit.insert_rows(BankMatch, rows)
 
     def _iter_links(self, line: BankMovement, shares: Sequence[BankLineShare]) -> Iterator[_Link]:
@@ -176,18 +179,25 @@ class BankMatchRecorder:
             return [SplitDraft(share.amount, share.receivable_id)]
         session, party_id = self._unit.session, share.party_id or 0
         session.execute(select(Receivable.id).where(Receivable.party_id == party_id).with_for_update())
-        charges = () if share.is_credit else load_open_charges(session, [party_id]).get(party_id, ())
-        charges = tuple(
-            replace(charge, paid=charge.amount - self._balances.setdefault(charge.id, charge.balance))
-            for charge in charges
-        )
-        split = split_payment(share.amount, charges)
+        charges = [] if share.is_credit else self._load_dues(party_id)
+        first_ids = [charge.id for charge in charges if charge.year == share.year]
+        if not (share.is_credit or share.is_called):
+            first_ids = self._enrolment.choose_dues(party_id, share.amount, charges, None, with_next=True)
+            charges = self._load_dues(party_id)
+        split = split_payment(share.amount, charges, first_ids=first_ids)
         if split.rest and not may_keep_credit:
             name, owed = self._unit.get(Party, party_id).name, self._format(share.amount - split.rest)
             raise _refuse(N_("{name} owes only {owed}. Lower this amount."), name=name, owed=owed)
         for due_id, part in split.parts.items():
             self._balances[due_id] -= part
         return [SplitDraft(part, due_id) for due_id, part in split.shares]
+
+    def _load_dues(self, party_id: int) -> list[Charge]:
+        """Load a member's open dues, less what the shares handled so far pay."""
+        return [
+            replace(charge, paid=charge.amount - self._balances.setdefault(charge.id, charge.balance))
+            for charge in load_open_charges(self._unit.session, [party_id], with_covered=True).get(party_id, ())
+        ]
 
     def _get_account_id(self, counterpart: Counterpart) -> int:
         kind = counterpart.account_kind or AccountKind.ONLINE

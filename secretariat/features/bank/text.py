@@ -204,7 +204,7 @@ def format_share_labels(share: BankLineShare) -> tuple[str, str]:
     if share.transaction_id is not None:
         return share.name, _("Payment {number}", number=share.number)
     if share.is_called:
-        return share.name, _("First dues (will be requested)")
+        return share.name, _("Enrolment for {year}", year=share.number)
     return share.name, _("Dues {number}", number=share.number) if share.receivable_id else _("Kept as credit")
 
 

@@ -168,9 +168,10 @@ class CallMissingDues:
 class RecordPayment:
     """Record money received from a member, or from a ``payer`` who is not in the database.
 
-    ``allocation`` gives amounts by receivable id, possibly of other people; by default the payer's oldest dues are
-    paid first, then places and sales. An excess is rejected unless it goes to ``rest_category`` (an id or a key), as a
-    gift does, or ``keep_credit`` keeps it for the member's next dues.
+    ``allocation`` gives amounts by receivable id, possibly of other people; by default the season ``year`` (else
+    the running one) is paid first, which enrols the payer if need be, then her oldest dues, then places and sales.
+    An excess is rejected unless it goes to ``rest_category`` (an id or a key), as a gift does, or ``keep_credit`` keeps
+    it for the member's next dues.
     Unless ``is_another`` is set, probable duplicates are rejected: the same amount on the same date, dues already
     covered by a held cheque, or a balance that no longer equals ``owed``. The same cheque of the same bank is always
     rejected. ``operation`` is an idempotency key. A cheque with a future ``deposit_from`` is held until it is put on a

@@ -124,7 +124,7 @@ class Enrolment(Record):
 
     Those who share a household rate have the same ``due_id``. It is None while the rate and the activities are free or
     have no price. ``surcharge`` is what an imported list asked above the price. With ``is_from_payment``, the
-    enrolment ends if the payment that made it was a mistake.
+    enrolment ends if the payment that made it, ``payment_id`` where it is known, was a mistake.
     """
 
     __tablename__ = "enrolment"
@@ -140,6 +140,7 @@ class Enrolment(Record):
     discount_reason: Mapped[str] = mapped_column(default="")
     surcharge: Mapped[Decimal] = mapped_column(Cents, default=ZERO)
     is_from_payment: Mapped[bool] = mapped_column(default=False)
+    payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
 
     @property
     def discount(self) -> Discount | None:

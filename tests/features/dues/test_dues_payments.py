@@ -110,7 +110,7 @@ def test_a_payment_cancelled_by_hand_cannot_be_undone_too(app: Application) -> N
         app.undo(entry)
 
 
-def test_a_payment_goes_to_the_oldest_dues_first_unless_told_otherwise(app: Application) -> None:
+def test_a_payment_goes_to_the_running_season_first_unless_told_otherwise(app: Application) -> None:
     members = prepare_with_dues(app)
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=date(2028, 1, 4)))
     pay(app, members["Caillou"], "400.00")
@@ -210,8 +210,10 @@ def test_standings_of_all_agree_with_the_pure_rule_on_every_day(app: Application
         Receipt(due_id=1, paid_on=date(2027, 2, 1), amount=Decimal("250.00")),
         Receipt(due_id=1, paid_on=date(2027, 4, 1), amount=Decimal("350.00")),
     ]
-    assert [result[members["Brume"]] for result in statuses] == [
-        compute_status_on([brume], receipts, day) for day in days
+    before_call = statuses[0][members["Brume"]]
+    assert (before_call.standing, before_call.balance, before_call.renewal) == (DuesStatus.TO_RENEW, 0, 600)
+    assert [result[members["Brume"]] for result in statuses[1:]] == [
+        compute_status_on([brume], receipts, day) for day in days[1:]
     ]
     assert members["Nacelle"] in charges
     assert statuses[-1][members["Nacelle"]].standing is DuesStatus.LATE

@@ -64,3 +64,10 @@ def test_cheques_are_slipped_printed_and_unslipped(run: Run, demo: Path, tmp_pat
     run_output("slips", "undo", deposit_slip["number"])
     assert json.loads(run_output("slips", "list", "--json"))[0]["cancelled_on"]
     assert run("--db", demo, "slips", "undo", "REM-1").code == 1
+
+
+def test_a_payment_says_its_season_and_can_name_the_next(run: Run, demo: Path) -> None:
+    due = max(json.loads(run("--db", demo, "debts", "--json").out), key=lambda row: (row["is_due"], row["year"]))
+    pay = ("--db", demo, "dues", "pay", due["number"])
+    assert f"Payé pour {due['year']}" in run(*pay, "10").out
+    assert f"Payé pour {due['year'] + 1}" in run(*pay, "11", "--year", str(due["year"] + 1)).out

@@ -115,6 +115,7 @@ def _create_tables() -> None:
         sa.Column("discount_reason", sa.String(), nullable=False),
         sa.Column("surcharge", sa.BigInteger(), nullable=False),
         sa.Column("is_from_payment", sa.Boolean(), nullable=False),
+        _build_reference("enrolment", "payment", nullable=True),
     )
     _create_table(
         "enrolment_activity",
@@ -125,6 +126,7 @@ def _create_tables() -> None:
     )
     op.create_index("ix_member_activity_activity_id", "member_activity", ["activity_id"])
     op.create_index("ix_enrolment_due_id", "enrolment", ["due_id"])
+    op.create_index("ix_enrolment_payment_id", "enrolment", ["payment_id"])
     op.create_index("ix_enrolment_activity_activity_id", "enrolment_activity", ["activity_id"])
 
 

@@ -34,9 +34,11 @@ from secretariat.features.bank.rules.matching_types import (
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.features.dues.queries.deposit_slips_and_batches import load_held_cheques
-from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan, plan_enrolments
+from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
+from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.finance.models import (
@@ -115,7 +117,7 @@ def load_matching_context(session: Session, since: date, today: date | None = No
 
     Args:
         since: Date of the oldest bank line; transactions are loaded from ``MAX_GAP_DAYS`` days earlier.
-        today: If given, also include dues that the running campaign has not called yet.
+        today: If given, also include the dues of the members whom a payment would enrol.
     """
     early, open_on = since - timedelta(days=MAX_GAP_DAYS), load_first_unlocked_date(session)
     slips = select(
@@ -125,17 +127,12 @@ def load_matching_context(session: Session, since: date, today: date | None = No
     invoiced = select(Invoice.receivable_id, Invoice.number).where(Invoice.cancels_id.is_(None), ~is_credited())
     invoices, strangers = dict(session.execute(invoiced).all()), dict[str, MatchableMember]()
     receivables = list(_iter_receivables(session, categories, invoices, strangers))
-    newcomers = [
-        due
-        for campaign, plan in (iter_uncalled_dues_plans(session, today) if today else ())
-        for due in _iter_uncalled_dues(campaign.year, campaign.label, plan)
-    ]
     covers: dict[int, list[int]] = {}
     for due_id, party_id in session.execute(select_covered()):
         covers.setdefault(due_id, []).append(party_id)
     return MatchingContext(
         members=[*_iter_members(session, early), *strangers.values()],
-        dues=list(_iter_dues(session, covers, invoices)),
+        dues=list(_iter_dues(session, covers, invoices, today or LATEST)),
         receivables=receivables,
         typed=list(_iter_typed_transactions(session, early, categories, accounts)),
         categories={category.key: category for category in categories.values() if category.key},
@@ -145,7 +142,7 @@ def load_matching_context(session: Session, since: date, today: date | None = No
         deposit_slips=[UnmatchedDeposit(*row) for row in session.execute(slips.order_by(DepositSlip.id))],
         lessons=list(_iter_past_matches(session, since - _HISTORY_PERIOD, categories, accounts)),
         online=load_online_daily_totals(session),
-        uncalled=newcomers,
+        uncalled=list(_iter_uncalled_dues(session, today)) if today else (),
         credits=list(_iter_credits(session, early)),
         kept=[
             MemberHeldCheque(party_id, cheque.amount, cheque.until)
@@ -155,19 +152,21 @@ def load_matching_context(session: Session, since: date, today: date | None = No
     )
 
 
-def iter_uncalled_dues_plans(session: Session, today: date) -> Iterator[tuple[Campaign, EnrolmentPlan]]:
-    """Yield the running campaign, if any, with the planned dues of the members not called yet."""
-    is_running = (Campaign.closed_on.is_(None), Campaign.starts_on <= today, Campaign.ends_on >= today)
-    for campaign in session.scalars(select(Campaign).where(*is_running).order_by(Campaign.year.desc()).limit(1)).all():
-        terms = load_season_terms(session, today, campaign.year)
-        yield campaign, plan_enrolments(session, terms)
-
-
-def _iter_uncalled_dues(year: int, label: str, plan: EnrolmentPlan) -> Iterator[UncalledDue]:
-    yield from (UncalledDue(due.party_id, year, due.owed, label=label) for due in plan.dues)
-    yield from (UncalledDue(member.party_id, year, None, label=label) for member in plan.left_out)
+def _iter_uncalled_dues(session: Session, today: date) -> Iterator[UncalledDue]:
+    """Yield the dues expected for the running season and the next, then those of members without a known price."""
+    for expected in load_expected_dues(session, load_payment_season(session, today), with_next=True):
+        due = expected.plan
+        if amount := expected.charge.balance:
+            yield UncalledDue(
+                due.party_id, due.year, amount, label=due.label, starts_on=due.starts_on, covered_ids=due.party_ids[1:]
+            )
+    terms = load_season_terms(session, today)
+    if terms.scale_id is None:
+        return
+    plan = plan_enrolments(session, terms)
+    yield from (UncalledDue(member.party_id, terms.year, None, label=terms.label) for member in plan.left_out)
     for (party_id, price), due in plan.by_price.items():
-        yield UncalledDue(party_id, year, due.owed, price, format_bracket(due.bracket), label)
+        yield UncalledDue(party_id, terms.year, due.owed, price, format_bracket(due.bracket), terms.label)
 
 
 def load_online_daily_totals(session: Session) -> list[tuple[date, Decimal]]:
@@ -249,15 +248,28 @@ def _iter_receivables(
 
 
 def _iter_dues(
-    session: Session, covers: Mapping[int, list[int]], invoices: Mapping[int, str]
+    session: Session, covers: Mapping[int, list[int]], invoices: Mapping[int, str], today: date
 ) -> Iterator[MatchableDue]:
     instalment_plans, ledger = load_instalment_plans(session, LATEST), DuesBalanceSql()
     query = ledger.select_dues(
-        Due.id, Due.party_id, Due.reference, Campaign.year, Campaign.label, Due.called_on, ledger.amount, ledger.paid
+        Due.id,
+        Due.party_id,
+        Due.reference,
+        Campaign.year,
+        Campaign.label,
+        Due.called_on,
+        ledger.amount,
+        ledger.paid,
+        Due.origin,
+        Due.starts_on,
     )
-    for id_, party_id, reference, year, label, called_on, amount, paid in session.execute(
+    for id_, party_id, reference, year, label, called_on, amount, paid, origin, starts_on in session.execute(
         query.where(is_due_active()).order_by(Due.due_on, Due.id)
     ):
+        if origin is DuesOrigin.AUTOMATIC and called_on > today:
+            called_on = date.min  # a club's next season is not owed yet, but can be paid
+        elif origin is not DuesOrigin.CALL:
+            called_on = min(called_on, starts_on)  # a member often pays before her enrolment is entered
         parts = tuple(part.amount for part in instalment_plans.get(id_, ()))
         yield MatchableDue(
             id_,

@@ -55,9 +55,11 @@ class DuesMatcher:
         self._open: defaultdict[int, dict[int, MatchableDue]] = defaultdict(dict)
         self._by_amount: defaultdict[Decimal, list[MatchableDue]] = defaultdict(list)
         self._recorded: defaultdict[tuple[int, Decimal], list[MatchablePayment]] = defaultdict(list)
-        self._uncalled: defaultdict[int, dict[Decimal | None, UncalledDue]] = defaultdict(dict)
+        self._uncalled: defaultdict[int, list[UncalledDue]] = defaultdict(list)
         for uncalled_due in context.uncalled:
-            self._uncalled[uncalled_due.party_id][uncalled_due.price] = uncalled_due
+            for party_id in (uncalled_due.party_id, *uncalled_due.covered_ids):
+                self._uncalled[party_id].append(uncalled_due)
+        self._enrolled: set[tuple[int | None, int | None]] = set()  # the (party id, year) that earlier lines paid
         self._held_cheques = {cheque.party_id: cheque for cheque in reversed(context.kept)}
         for due in context.dues:
             if due.left > 0 and due.party_id in self._members:
@@ -74,7 +76,7 @@ class DuesMatcher:
             for party_id in due.covered_ids:
                 self._open[party_id].pop(due.id, None)
         if share.is_called:
-            del self._uncalled[share.party_id or 0]
+            self._enrolled.add((share.party_id, share.year))
 
     def propose(self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> Iterator[BankMatchProposal]:
         """Yield the dues that an incoming bank line may match.
@@ -97,14 +99,10 @@ class DuesMatcher:
     ) -> Iterator[BankMatchProposal]:
         proposed = set()  # a household's due is proposed once, however many of its members the line names
         for candidate in (candidate for candidate in candidates if self._members[candidate.party_id].is_member):
-            prices = self._uncalled.get(candidate.party_id, {})
-            if (newcomer := prices.get(parsed.line.amount) or prices.get(None)) and not self._open[candidate.party_id]:
-                yield self._propose_uncalled_due(parsed, candidate, newcomer)
-            else:
-                for proposal in self._propose_single_member(parsed, candidate):
-                    if proposal.shares not in proposed:
-                        proposed.add(proposal.shares)
-                        yield proposal
+            for proposal in self._propose_for_member(parsed, candidate):
+                if proposal.shares not in proposed:
+                    proposed.add(proposal.shares)
+                    yield proposal
         yield from self._propose_several_members(parsed, candidates)
         same_amount = self._by_amount.get(parsed.line.amount, ())
         if len(same_amount) <= _MAX_SAME_AMOUNT and not (
@@ -151,10 +149,56 @@ class DuesMatcher:
                     _find_proof(parsed, candidate, quoted) if is_near else None,
                 )
 
+    def _list_uncalled(self, party_id: int, amount: Decimal | None = None) -> list[UncalledDue]:
+        """List a member's expected dues by season; without a headcount, in the bracket that costs ``amount``."""
+        dues = [due for due in self._uncalled.get(party_id, ()) if (due.party_id, due.year) not in self._enrolled]
+        by_year = {due.year: due for due in dues if due.price is None}
+        by_year |= {due.year: due for due in dues if due.price == amount}
+        return [by_year[year] for year in sorted(by_year)]
+
+    def _propose_for_member(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
+        """Propose to enrol a member, or to pay what she owes. For the same amount, the running season comes first."""
+        line = parsed.line
+        debts = self._open[candidate.party_id].values()
+        renewals = self._list_uncalled(candidate.party_id, line.amount)
+        is_for_debt = any(
+            due.left == line.amount or line.amount in due.parts or due in candidate.quoted for due in debts
+        )
+        is_typed = bool(renewals) and any(self.propose_recorded_payments(parsed, candidate))
+        for renewal in renewals:
+            proposal = self._propose_uncalled_due(parsed, candidate, renewal)
+            is_exact = renewal.amount == line.amount
+            if renewal.starts_on > line.booked_on:
+                # Money for a season to come is never certain: it may be this season's, paid twice.
+                if is_exact and not is_typed:
+                    yield proposal._replace(score=proposal.score - 1, proof=None)
+                elif candidate.is_payer and not debts:
+                    yield proposal._replace(score=candidate.score - _NO_DUE_PENALTY, proof=None)
+            elif not debts or (renewal.amount is not None and not is_for_debt):
+                yield proposal
+            elif is_exact:
+                is_meant = not (candidate.quoted or is_typed) and _is_year_compatible(parsed, renewal.year)
+                yield proposal._replace(score=proposal.score + (1 if is_meant else -1), proof=None)
+        if debts or all(renewal.starts_on > line.booked_on for renewal in renewals):
+            yield from self._propose_single_member(parsed, candidate)
+
+    def _build_enrolment_share(self, due: UncalledDue, amount: Decimal) -> BankLineShare:
+        return BankLineShare(
+            MatchKind.PAYMENT,
+            amount,
+            due.party_id,
+            name=self._members[due.party_id].name,
+            number=due.label or str(due.year),
+            left=max((due.amount or ZERO) - amount, ZERO),
+            is_called=True,
+            year=due.year,
+        )
+
     def _propose_uncalled_due(
         self, parsed: ParsedBankLine, candidate: MemberCandidate, newcomer: UncalledDue
     ) -> BankMatchProposal:
-        amount, (party_id, year, owed, price, bracket, label) = parsed.line.amount, newcomer
+        amount = parsed.line.amount
+        party_id, year, owed, price, bracket, label, *_others = newcomer
         name, is_exact = self._members[party_id].name, amount == owed
         if owed is None:
             message = N_("{year} dues not requested (no headcount or rate): the amount will be kept as credit")
@@ -164,10 +208,8 @@ class DuesMatcher:
                 candidate.score - _EXCESS_PENALTY,
                 clues,
             )
-        share = BankLineShare(
-            MatchKind.PAYMENT, amount, party_id, name=name, left=max(owed - amount, ZERO), is_called=True
-        )
-        message, values = N_("the {year} rate is {owed}"), {"owed": owed, "year": label or str(year)}
+        share = self._build_enrolment_share(newcomer, amount)
+        message, values = N_("{owed} expected for {year}"), {"owed": owed, "year": label or str(year)}
         if price is not None:  # the due is corrected once the headcount is known
             message = N_("no headcount known: bracket {bracket} by the amount, {owed} owed for {year}")
             is_exact, values = False, values | {"bracket": bracket}
@@ -179,6 +221,10 @@ class DuesMatcher:
                 clues,
                 _find_proof(parsed, candidate, None) if _is_year_compatible(parsed, year) else None,
             )
+        if parsed.hint and price is None and amount > owed:
+            category = self._categories[parsed.hint[0]]
+            rest = BankLineShare(MatchKind.CLASSED, amount - owed, party_id, counterpart=category, name=name)
+            return BankMatchProposal((share._replace(amount=owed), rest), candidate.score - _HINT_PENALTY, clues)
         return BankMatchProposal((share,), candidate.score - _EXCESS_PENALTY, clues)
 
     def _propose_single_member(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
@@ -233,26 +279,29 @@ class DuesMatcher:
     ) -> Iterator[BankMatchProposal]:
         """Propose dues of several members that add up to the line. These proposals are never certain."""
         amount = parsed.line.amount
-        pool = [
-            (candidate, due)
-            for candidate in candidates
-            for due in self._open[candidate.party_id].values()
-            if due.left < amount and (due in candidate.quoted or _is_called_in_time(due, parsed.line))
-        ]
-        pool = list({due.id: (candidate, due) for candidate, due in pool}.values())
-        pool = sorted(pool, key=lambda pair: pair[1] not in pair[0].quoted)[:_MAX_COMBINED_DUES]
-        if sum(due.left for _candidate, due in pool) < amount:
+        payers: dict[BankLineShare, MemberCandidate] = {}
+        for candidate in candidates:
+            for due in self._open[candidate.party_id].values():
+                if due.left < amount and (due in candidate.quoted or _is_called_in_time(due, parsed.line)):
+                    payers[self._build_due_share(due, due.left)] = candidate
+            for renewal in self._list_uncalled(candidate.party_id)[:1]:
+                if renewal.amount and renewal.amount < amount:
+                    payers[self._build_enrolment_share(renewal, renewal.amount)] = candidate
+        quoted_ids = {due.id for candidate in candidates for due in candidate.quoted}
+        pool = sorted(payers, key=lambda share: (share.receivable_id not in quoted_ids, share.is_called))
+        pool = pool[:_MAX_COMBINED_DUES]
+        if sum(share.amount for share in pool) < amount:
             return
         for size in range(2, len(pool) + 1):
-            for chosen in combinations(pool, size):
-                if sum(due.left for _candidate, due in chosen) == amount and _are_distinct_members(
-                    [candidate for candidate, _due in chosen]
-                ):
-                    shares = tuple(self._build_due_share(due, due.left) for _candidate, due in chosen)
-                    score = sum(candidate.score for candidate, _due in chosen) // size
-                    first, last = chosen[0][0], chosen[-1][0]
+            for shares in combinations(pool, size):
+                if sum(share.amount for share in shares) != amount:
+                    continue
+                chosen = [payers[share] for share in shares]
+                if _are_distinct_members(chosen):
+                    score = sum(candidate.score for candidate in chosen) // size
+                    first = chosen[0]
                     clues = (
-                        *last.clues[:1],
+                        *chosen[-1].clues[:1],
                         _build_sum_clue(shares),
                         _build_reference_clue(parsed, first, next(iter(first.quoted), None)),
                     )

@@ -94,7 +94,7 @@ class MatchableDue(NamedTuple):
 
 
 class UncalledDue(NamedTuple):
-    """Describe the due for ``year`` of a member who joined after the dues were called.
+    """Describe the due for ``year`` that enrolling a member would create, net of her credit.
 
     ``amount`` is None if the scale cannot determine it. A member of unknown headcount also has one entry per
     ``bracket`` and ``price``.
@@ -106,6 +106,8 @@ class UncalledDue(NamedTuple):
     price: Decimal | None = None
     bracket: str = ""
     label: str = ""  # of the year
+    starts_on: date = date.min
+    covered_ids: tuple[int, ...] = ()  # the rest of the household
 
 
 class MatchablePayment(NamedTuple):
@@ -263,10 +265,10 @@ class Clue(NamedTuple):
 class BankLineShare(NamedTuple):
     """Assign a signed part of a bank line to the existing transaction ``transaction_id``, or to a new one.
 
-    A new payment names its receivable, or its member: the oldest dues are then paid first and the rest becomes credit.
-    ``is_called`` first creates a new member's due; ``is_credit`` pays no due. A bounce or a refund names the payment
-    that it follows. A classed share has a counterpart, and may name a party and an event. ``name``, ``number`` and
-    ``left`` (the receivable's balance afterwards) are for display.
+    A new payment names its receivable, or its member: her season is then paid first and the rest becomes credit.
+    ``is_called`` first enrols her for ``year``; ``is_credit`` pays no due. A bounce or a refund names the payment that
+    it follows. A classed share has a counterpart, and may name a party and an event. ``name``, ``number`` (a reference,
+    or the season of an enrolment) and ``left`` (the receivable's balance afterwards) are for display.
     """
 
     kind: MatchKind
@@ -283,6 +285,7 @@ class BankLineShare(NamedTuple):
     is_called: bool = False
     is_credit: bool = False
     event_id: int | None = None
+    year: int | None = None
 
     @property
     def category_key(self) -> CategoryKey | None:

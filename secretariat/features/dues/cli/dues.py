@@ -67,6 +67,7 @@ def add_commands(commands: Any) -> None:
     pay_parser = add_command(dues, "pay", record_payment, _("record a payment"))
     pay_parser.add_argument("number", metavar=_("MEMBER"))
     pay_parser.add_argument("amount", metavar=_("AMOUNT"))
+    pay_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
     pay_parser.add_argument("--on", metavar=_("DATE"), default="")
     pay_parser.add_argument("--method", choices=[str(method) for method in PaymentMethod], default="transfer")
     pay_parser.add_argument("--reference", default="", metavar="TEXT")
@@ -256,8 +257,12 @@ def record_payment(context: CommandContext, arguments: Any) -> None:
     amount = parse_amount(arguments.amount, currency_unit)
     party_id = None if arguments.unknown else find_member_id(app, arguments.number)
     debtors = [find_member_id(app, number) for number in arguments.debtors]
-    drafts = [app.dues.payment_draft(debtor) for debtor in debtors]
-    charges = [due.charge for draft in drafts for due in (*draft.dues, *draft.others)]
+    year = arguments.year or app.association.period().year
+    drafts = [app.dues.payment_draft(debtor, year) for debtor in debtors]
+    first_ids = [due.charge.id for draft in drafts for due in draft.dues if due.is_proposed]
+    charges = [
+        due.charge for draft in drafts for due in (*draft.dues, *draft.others) if due.is_proposed or due.reference
+    ]
     category = (
         find_by_name(app.dues.payment_destinations().categories, arguments.category).id if arguments.category else None
     )
@@ -273,7 +278,8 @@ def record_payment(context: CommandContext, arguments: Any) -> None:
         cheque_number=arguments.cheque,
         bank=arguments.bank,
         reference=arguments.reference,
-        allocation=split_payment(amount, charges).parts if debtors or arguments.whole else None,
+        year=year,
+        allocation=split_payment(amount, charges, first_ids=first_ids).parts if debtors or arguments.whole else None,
         rest_category=rest_category,
         account_id=find_by_name(app.finance.accounts(), arguments.account).id if arguments.account else None,
         keep_credit=arguments.credit,
@@ -300,6 +306,9 @@ def record_payment(context: CommandContext, arguments: Any) -> None:
             )
         )
     (payment,) = app.dues.payments(ids=[payment_id])
+    for season in dict.fromkeys(part.label for part in payment.parts if part.is_due):
+        paid = sum((part.amount for part in payment.parts if part.is_due and part.label == season), ZERO)
+        echo(_("Paid for {year}: {amount}.", year=season, amount=format_money(paid, currency_unit)))
     if any(not part.is_due for part in payment.parts):
         echo(_("Allocated to {references}", references=", ".join(describe_payment_parts(payment, currency_unit.code))))
     elif arguments.unknown:

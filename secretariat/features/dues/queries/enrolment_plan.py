@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
 from decimal import Decimal
 
 from sqlalchemy import ColumnElement, select
@@ -22,14 +21,12 @@ from secretariat.features.dues.queries.enrolments import (
 )
 from secretariat.features.dues.queries.season_prices import PlannedDue, SeasonPrices, SeasonTerms, load_season_terms
 from secretariat.features.dues.rows import CampaignPreview, DuesTotal, UncallableMember
-from secretariat.features.dues.rules import Charge, DuesOrigin
+from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.models import HouseholdMember, Membership, Party
 from secretariat.features.members.queries.dues_options import load_discounts, load_member_activity_ids
 from secretariat.features.members.rules import State
-
-_YEAR_FACTOR = 10_000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -146,30 +143,6 @@ def load_renewals(
             renewals |= plan_enrolments(session, previous, waiting_ids).by_party
     later_ids = load_later_joiner_ids(session, terms.year)
     return {party_id: due for party_id, due in renewals.items() if party_id not in later_ids}
-
-
-def encode_expected_id(party_id: int, year: int) -> int:
-    """Return the negative id by which a payment names the due that enrolling a member for a season would create."""
-    return -(party_id * _YEAR_FACTOR + year)
-
-
-def decode_expected_id(charge_id: int) -> tuple[int, int]:
-    """Return the (party id, year) given to :func:`encode_expected_id`."""
-    return divmod(-charge_id, _YEAR_FACTOR)
-
-
-def load_expected_charges(
-    session: Session, today: date, party_ids: Collection[int] | None = None, year: int | None = None
-) -> dict[int, Charge]:
-    """Load by party id the due that a payment would create for a season, by default the running one."""
-    renewals = load_renewals(session, load_season_terms(session, today, year), party_ids)
-    return {
-        party_id: copy_fields(
-            Charge, due, id=encode_expected_id(due.party_id, due.year), amount=due.owed, called_on=today
-        )
-        for party_id, due in renewals.items()
-        if due.owed > 0 and (party_ids is None or party_id in party_ids)
-    }
 
 
 def _load_members_to_enrol(

@@ -21,7 +21,11 @@ from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign, Due, Enrolment
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
-from secretariat.features.dues.queries.enrolment_plan import load_expected_charges
+from secretariat.features.dues.queries.expected_dues import (
+    load_expected_charges,
+    load_expected_dues,
+    load_payment_season,
+)
 from secretariat.features.dues.queries.household_dues import has_household_dues, is_due_of, load_covered_members
 from secretariat.features.dues.queries.other_debts import build_charge, is_owed_by, load_other_debts
 from secretariat.features.dues.rows import OpenDue, PaymentDraft, PaymentPart, PaymentRow, RefundRow
@@ -277,8 +281,13 @@ def load_payment_rows(
     return tuple(rows)
 
 
-def load_payment_draft(session: Session, party_id: int, on: date, year: int | None = None) -> PaymentDraft:
-    """Load the initial data of the payment form for a member; fail if the member no longer exists."""
+def load_payment_draft(
+    session: Session, party_id: int, on: date, year: int | None = None, *, for_debts: bool = False
+) -> PaymentDraft:
+    """Load the initial data of the payment form for a member; fail if the member no longer exists.
+
+    The dues of the season ``year`` are proposed or, with ``for_debts``, all that are owed on the date.
+    """
     party = session.get(Party, party_id)
     if party is None:
         raise NotFoundError(N_("This member has been deleted in the meantime."))
@@ -286,12 +295,27 @@ def load_payment_draft(session: Session, party_id: int, on: date, year: int | No
     ids = [charge.id for charge in charges]
     name_rows = session.execute(select(Due.id, Due.reference, Campaign.label).join(Campaign).where(Due.id.in_(ids)))
     names = {id_: (reference, label) for id_, reference, label in name_rows}
-    for uncalled in load_expected_charges(session, on, [party_id], year).values():
-        charges, names[uncalled.id] = (*charges, uncalled), ("", uncalled.label)
+    owed = sum((charge.balance for charge in charges), ZERO)
+    season = load_payment_season(session, on, year)
+    households = {}
+    for due in load_expected_dues(session, season, [party_id], with_next=True):
+        if due.charge.balance > 0:
+            charges += (due.charge,)
+            names[due.charge.id] = ("", due.charge.label)
+            households[due.charge.id] = tuple(other.name for other in due.plan.enrollees if other.party_id != party_id)
     others = load_other_debts(session, LATEST, Receivable.party_id == party_id)
     held = load_held_amounts(session, Split.receivable_id.in_([*ids, *(debt.id for debt in others)]))
     remaining = apply_allocations((*charges, *map(build_charge, others)), held)
     instalments = load_instalment_plans(session, LATEST, is_due_of([party_id]))
+    if for_debts:
+        proposed = [charge for charge in charges if charge.id > 0 and charge.called_on <= on]
+    else:
+        proposed = season.select_dues(charges)
+    proposed_ids = {charge.id for charge in proposed}
+    ticked = [charge for charge in remaining if charge.id in proposed_ids or not charge.is_due]
+    expected = compute_expected_amounts(ticked, instalments, on)
+    offered = {charge.id: max(charge.balance, ZERO) for charge in remaining if charge not in ticked}
+    parts = offered | expected
     return PaymentDraft(
         party_id=party_id,
         number=session.scalar(select(func.max(Membership.number)).where(Membership.party_id == party_id)) or "",
@@ -302,15 +326,25 @@ def load_payment_draft(session: Session, party_id: int, on: date, year: int | No
                 reference=names[charge.id][0],
                 label=names[charge.id][1] or str(charge.year),
                 held=held.get(charge.id, ZERO),
+                is_proposed=charge.id in proposed_ids,
+                expected=parts.get(charge.id, ZERO),
+                household=households.get(charge.id, ()),
             )
             for charge in charges
         ),
         credit=sum((credit.amount for credit in load_credits(session, [party_id]).get(party_id, ())), ZERO),
-        owed=sum((charge.balance for charge in charges), ZERO),
+        owed=owed,
         others=tuple(
-            copy_fields(OpenDue, debt, charge=build_charge(debt), held=held.get(debt.id, ZERO)) for debt in others
+            copy_fields(
+                OpenDue,
+                debt,
+                charge=build_charge(debt),
+                held=held.get(debt.id, ZERO),
+                expected=parts.get(debt.id, ZERO),
+            )
+            for debt in others
         ),
-        expected=sum(compute_expected_amounts(remaining, instalments, on).values(), ZERO),
+        expected=sum(expected.values(), ZERO),
         banks=load_bank_names(session),
         currency=load_currency(session).code,
     )
@@ -387,8 +421,8 @@ def load_payer_accounts(
         reversals[allocation.receivable_id or 0] -= allocation.amount
     charges: defaultdict[PayerKey, tuple[Charge, ...]] = defaultdict(tuple)
     charges.update(load_open_charges(session, party_ids, settled=reversals, with_covered=True).items())
-    for party_id, uncalled in load_expected_charges(session, on, party_ids).items():
-        charges[party_id] += (uncalled,)
+    season = load_payment_season(session, on)
+    renewals: Mapping[Any, list[Charge]] = load_expected_charges(session, season, party_ids, with_next=True)
     references = dict(session.execute(select(Due.id, Due.reference).where(*conditions)).all())
     names = _load_outside_payers(session, party_ids)
     for debt in load_other_debts(session, LATEST, *([] if keys is None else [is_owed_by(keys)]), settled=reversals):
@@ -403,15 +437,18 @@ def load_payer_accounts(
     banks: Mapping[Any, tuple[str, int]] = _load_last_banks(session, party_ids)
     paid_by: Mapping[Any, dict[str, int]] = _load_other_payers(session, party_ids)
     accounts = {}
-    for key in {*charges, *banks, *paid_by, *names} if keys is None else keys:
+    for key in {*charges, *renewals, *banks, *paid_by, *names} if keys is None else keys:
         owed = apply_allocations(charges[key], reversals)
         dues = tuple(due for due in apply_allocations(owed, held_amounts) if due.balance > 0)
+        # Only one season is offered, so that an excess enrols nobody for the one after.
+        of_season = season.select_dues([*dues, *renewals.get(key, ())])
+        dues += tuple(due for due in of_season if due.id < 0)
         bank, bank_year = banks.get(key, ("", 0))
         accounts[key] = PayerAccount(
             name=names.get(key, ""),
             dues=dues,
             owed=sum((due.balance for due in owed if due.is_due), ZERO),
-            expected=compute_expected_amounts(dues, instalments, on),
+            expected=compute_expected_amounts(of_season or dues, instalments, on),
             labels={due.id: (due.is_due and labels.get(due.year)) or due.year_label for due in dues},
             bank=bank,
             bank_year=bank_year,

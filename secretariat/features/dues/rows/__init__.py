@@ -309,13 +309,16 @@ class Payer:
 class OpenDue:
     """Hold an unpaid due to which a payment can be allocated.
 
-    A due that paying would create has no reference yet, and minus the party id as its id.
+    A due that paying would create has no reference yet, and a negative id.
     """
 
     charge: Charge
     reference: str
     label: str
     held: Decimal = ZERO  # the part of the balance that held cheques will pay
+    is_proposed: bool = True  # false for another season than the one being paid
+    expected: Decimal = ZERO  # its part of the suggested amount, once it is ticked
+    household: tuple[str, ...] = ()  # the names of the others whom paying it enrols
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -323,7 +326,7 @@ class PaymentDraft:
     """Hold the initial data of the payment form: member, open dues (oldest first) and known banks.
 
     ``expected`` is the suggested amount, as in batch entry. ``others`` are the open places and sales, which ``owed``
-    leaves out.
+    leaves out, like the dues that paying would create.
     """
 
     party_id: int
@@ -336,6 +339,10 @@ class PaymentDraft:
     banks: tuple[str, ...]
     currency: str
     others: tuple[OpenDue, ...] = ()
+
+    @property
+    def proposed_year(self) -> int | None:
+        return next((due.charge.year for due in self.dues if due.is_proposed), None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import enum
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from decimal import Decimal
@@ -124,8 +124,13 @@ def compute_vat(net: Decimal, rate: Decimal, currency: Currency) -> Decimal:
     return round_half_up(net * rate / 100, currency)
 
 
-def split_payment(amount: Decimal, dues: Iterable[Charge], chosen: Mapping[int, Decimal] | None = None) -> PaymentSplit:
-    """Split an amount among open dues: as ``chosen`` (amounts by due id), or else oldest first.
+def split_payment(
+    amount: Decimal,
+    dues: Iterable[Charge],
+    chosen: Mapping[int, Decimal] | None = None,
+    first_ids: Collection[int] = (),
+) -> PaymentSplit:
+    """Split an amount among open dues: as ``chosen`` (amounts by due id), or else ``first_ids``, then the oldest.
 
     Other debts come after the dues, but any debt whose balance equals the amount has priority. Raises
     ``OverAllocationError`` if a chosen part exceeds its balance, or their sum exceeds the amount.
@@ -135,7 +140,7 @@ def split_payment(amount: Decimal, dues: Iterable[Charge], chosen: Mapping[int, 
     parts: dict[int, Decimal] = {}
     if chosen is None:
         remaining = amount
-        for due in sorted(open_dues.values(), key=lambda due: due.balance != amount):
+        for due in sorted(open_dues.values(), key=lambda due: (due.id not in first_ids, due.balance != amount)):
             if remaining <= 0:
                 break
             parts[due.id] = min(remaining, due.balance)

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
-from datetime import date
 from decimal import Decimal
 from typing import Any
 
@@ -13,12 +12,11 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan, plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_due_states
 from secretariat.features.dues.queries.rates import load_period
-from secretariat.features.dues.queries.season_prices import SeasonTerms, load_season_terms
+from secretariat.features.dues.queries.season_prices import SeasonTerms
 from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.service.due_changes import (
@@ -89,12 +87,6 @@ def enrol(
     unit.insert_rows(EnrolmentActivity, activities)
     use_credits(unit, {due_id: due.party_ids for due_id, due in by_id.items()}, min(terms.called_on, terms.today))
     return plan
-
-
-def enrol_payers(unit: WriteUnit, party_ids: Collection[int], paid_on: date, year: int | None = None) -> EnrolmentPlan:
-    """Enrol members, and those who share their household rate, because they pay a season (default: the running one)."""
-    terms = load_season_terms(unit.session, load_today(unit), year, paid_on)
-    return enrol(unit, terms, party_ids, is_from_payment=True)
 
 
 def build_enrolment_values(member: Enrollee, due_id: int | None) -> dict[str, Any]:

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from datetime import date
 
-from sqlalchemy import exists, select
+from sqlalchemy import exists, func, select
 
 from secretariat.core.i18n import _
 from secretariat.db.statement_cache import load_records_by
@@ -15,20 +15,46 @@ from secretariat.features.dues.service.due_adjustment_and_collection import merg
 from secretariat.features.dues.service.due_changes import can_delete_due, delete_enrolment, set_holder, withdraw_due
 from secretariat.features.dues.service.repricing import Repricing, keep_protected
 from secretariat.features.finance.models import Invoice, ReceivableAdjustment, Split
+from secretariat.features.finance.queries.allocations import original_payment_id
 from secretariat.features.members.models import Category
 
 
 def end_unpaid_enrolments(unit: WriteUnit) -> None:
     """End the enrolments that existed only through a payment that has been cancelled or moved."""
-    is_paid = select_received(Split.receivable_id).where(Split.receivable_id == Due.id).exists()
+    # Older money on the due is credit that enrolling used, or was paid for the rest of the household.
+    is_since = original_payment_id() >= func.coalesce(Enrolment.payment_id, 0)
+    is_paid = select_received(Split.receivable_id).where(Split.receivable_id == Due.id, is_since).exists()
     is_changed = exists().where(ReceivableAdjustment.receivable_id == Due.id, ~ReceivableAdjustment.is_automatic)
     is_invoiced = exists().where(Invoice.receivable_id == Due.id)
-    from_payment = select(Enrolment.due_id).where(Enrolment.is_from_payment)
-    is_wanted = exists().where(Enrolment.due_id == Due.id, ~Enrolment.is_from_payment)
     was_paid = exists().where(Split.receivable_id == Due.id) | (Due.amount > 0)
-    query = select(Due).where(Due.id.in_(from_payment), Due.cancelled_on.is_(None), was_paid)
-    for due in unit.session.scalars(query.where(~is_wanted, ~is_paid, ~is_changed, ~is_invoiced)).all():
-        withdraw_due(unit, due, _("Payment cancelled"))
+    query = select(Enrolment).join(Due, Due.id == Enrolment.due_id)
+    query = query.where(Enrolment.is_from_payment, Due.cancelled_on.is_(None), was_paid)
+    end_enrolments(unit, unit.session.scalars(query.where(~is_paid, ~is_changed, ~is_invoiced)).all())
+
+
+def end_enrolments(unit: WriteUnit, enrolments: Collection[Enrolment]) -> None:
+    """Take back enrolments made by mistake, with their dues or with what they added to their household's."""
+    by_due: dict[int, list[Enrolment]] = {}
+    for enrolment in enrolments:
+        if enrolment.due_id is None:
+            delete_enrolment(unit, enrolment)
+        else:
+            by_due.setdefault(enrolment.due_id, []).append(enrolment)
+    for due_id, ending in by_due.items():
+        sharers = load_records_by(unit.session, Enrolment.due_id, due_id)
+        staying = {sharer: sharer.is_from_payment for sharer in sharers if sharer not in ending}
+        if not staying:
+            withdraw_due(unit, unit.get(Due, due_id), _("Payment cancelled"))
+            continue
+        party_ids = [enrolment.party_id for enrolment in ending]
+        repricing = Repricing(unit, ending[0].year, party_ids)
+        for party_id in party_ids:
+            repricing.remove(party_id)
+        repricing.apply(lambda _changes: True)
+        # Unlike a change made by the user, this one does not confirm the enrolments that stay.
+        for sharer, is_from_payment in staying.items():
+            sharer.is_from_payment = is_from_payment
+        unit.session.flush()
 
 
 def release_enrolments(unit: WriteUnit, party_ids: Collection[int]) -> None:

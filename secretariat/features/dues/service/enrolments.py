@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import has_automatic_dues
 from secretariat.features.association.rules.quorum_and_statutory_dates import MembershipPeriod
@@ -87,10 +88,7 @@ class EnrolmentActions(BaseService):
             if not names:
                 message = N_("There is nobody to enrol for {year}. Choose active members who are not enrolled yet.")
                 raise NobodyToEnrolError(message, year=terms.label)
-            if len(names) == 1:
-                unit.label(N_("Enrolment of {name} for {year} recorded"), name=names[0], year=terms.label)
-            else:
-                unit.label(N_("{count} members enrolled for {year}"), count=len(names), year=terms.label)
+            label_enrolments(unit, names, terms.label)
             return plan
 
     def enrolment(self, party_id: int, year: int) -> Enrollee | None:
@@ -166,6 +164,14 @@ def _combine(plans: Sequence[EnrolmentPlan]) -> EnrolmentPlan:
     dues = tuple(due for plan in plans for due in plan.dues)
     free = tuple(due for plan in plans for due in plan.free)
     return replace(plans[0], dues=dues, free=free)
+
+
+def label_enrolments(unit: WriteUnit, names: Sequence[str], season: str) -> None:
+    """Name an action after the members whom it enrols for the season with this label."""
+    if len(names) == 1:
+        unit.label(N_("Enrolment of {name} for {year} recorded"), name=names[0], year=season)
+    else:
+        unit.label(N_("{count} members enrolled for {year}"), count=len(names), year=season)
 
 
 def _confirm_change(season: str, changes: Sequence[DuesChange]) -> bool:

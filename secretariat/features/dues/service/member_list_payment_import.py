@@ -22,7 +22,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_currency, load_member_kind
+from secretariat.features.association.queries import load_currency, load_member_kind, load_today
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import RecordPayment
@@ -44,7 +44,7 @@ from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.due_adjustment_and_collection import waive_due
-from secretariat.features.dues.service.enrolling import check_can_enrol, enrol, enrol_payers
+from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.dues.service.member_list_dues import ListedSeason
 from secretariat.features.dues.service.member_list_enrolments import ListedEnrolments
 from secretariat.features.dues.service.payments import insert_payments
@@ -769,7 +769,8 @@ class DuesPaymentImporter:
             accounts = [account for account in listed if account.year == year]
             payers = {new_ids.get(ref, ref) for account in accounts for ref in account.refs}
             days = (claim.entry.paid_on or paid_on for account in accounts for claim in account.claims)
-            plan = enrol_payers(unit, payers, min(days), year)
+            terms = load_season_terms(unit.session, load_today(unit), year, min(days))
+            plan = enrol(unit, terms, payers, is_from_payment=True)
             reasons |= {member.party_id: str(member.problem) for member in plan.left_out}
         return reasons
 

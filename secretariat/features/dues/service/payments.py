@@ -30,8 +30,9 @@ from secretariat.features.dues.commands import (
     GiveCredit,
     RecordPayment,
 )
-from secretariat.features.dues.models import Due, Enrolment
-from secretariat.features.dues.queries.enrolment_plan import decode_expected_id, load_expected_charges
+from secretariat.features.dues.models import Campaign, Due, Enrolment
+from secretariat.features.dues.queries.expected_dues import load_payment_season
+from secretariat.features.dues.queries.full_payment import FullPaymentChoices, FullPaymentPlan, plan_full_payment
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.other_debts import (
     build_charge,
@@ -44,7 +45,10 @@ from secretariat.features.dues.queries.payments_and_credits import load_payment_
 from secretariat.features.dues.rows import PaymentDraft
 from secretariat.features.dues.rows.deposit_slips_and_batches import get_payer_key
 from secretariat.features.dues.rules import Charge, OverAllocationError, PaymentSplit, apply_allocations, split_payment
-from secretariat.features.dues.service.enrolling import enrol_payers
+from secretariat.features.dues.service.due_changes import lock_due_creation
+from secretariat.features.dues.service.enrolment_upkeep import end_enrolments
+from secretariat.features.dues.service.enrolments import label_enrolments
+from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.finance.commands import SplitDraft
 from secretariat.features.finance.models import (
     Account,
@@ -165,7 +169,9 @@ def split_around_held_cheques(
     if not (held_amounts := load_held_amounts(unit.session, for_charges)):
         return split
     uncovered = {charge.id: charge for charge in apply_allocations(charges, held_amounts)}
-    adjusted = split if command.allocation is not None else split_payment(command.amount, uncovered.values())
+    adjusted = split
+    if command.allocation is None:
+        adjusted = split_payment(command.amount, uncovered.values(), first_ids=list(split.parts)[:1])
     if adjusted.rest == split.rest and all(
         part <= uncovered[due_id].balance for due_id, part in adjusted.parts.items()
     ):
@@ -195,10 +201,25 @@ def _load_rest_category_id(unit: WriteUnit, command: RecordPayment) -> int | Non
 
 def _lock_debts(unit: WriteUnit, party_id: int | None, payer: str = "", ids: Collection[int] = ()) -> None:
     """Lock a payer's debts and those with the ``ids``, which another workstation may be paying on a server."""
+    lock_due_creation(unit)  # a payment may enrol, and enrolling takes this lock before any due
     others = is_other_debt() & is_owed_by([get_payer_key(party_id, payer)])
     own_dues = Receivable.id.in_(select(Due.id).where(is_due_of([party_id])).correlate(None))
     query = select(Receivable.id).where(own_dues | others | Receivable.id.in_(ids)).order_by(Receivable.id)
     unit.session.execute(query.with_for_update())
+
+
+def _load_debts(
+    unit: WriteUnit, party_id: int | None, payer: str = "", ids: Collection[int] = ()
+) -> tuple[Charge, ...]:
+    """Load a payer's open dues, places and sales, and those with the ``ids``."""
+    dues = queries.load_open_charges(unit.session, [party_id], ids, with_covered=True)
+    others = load_other_charges(unit.session, get_payer_key(party_id, payer), ids)
+    return tuple(dict.fromkeys(chain(*dues.values(), others)))
+
+
+def _load_dues(unit: WriteUnit, party_id: int | None) -> tuple[Charge, ...]:
+    """Load the open dues of a member, her household's included."""
+    return queries.load_open_charges(unit.session, [party_id], with_covered=True).get(party_id or 0, ())
 
 
 def _load_credit(unit: WriteUnit, payment: Payment) -> Allocation:
@@ -215,7 +236,7 @@ def get_payer_name(unit: WriteUnit, payment: Transaction) -> str:
 
 
 PAYMENT_TABLES = frozenset(kind.__tablename__ for kind in (Payment, Split, Due))  # the tables that a payment changes
-_EARLY_PAYMENT = timedelta(days=92)  # an older payment was not meant for this year
+_AS_PROPOSED = FullPaymentChoices()
 _MAX_IDS_IN_QUERY = 5_000
 _RETENTION_YEARS = 10  # accounts are kept that long, so an earlier date is a typo
 PAYMENTS_COUNTER = "dues.cancel_payments"
@@ -251,10 +272,10 @@ class PaymentActions(BaseService):
     payers = query_method(queries.load_payer_rows)
     payment_destinations = query_method(load_payment_destinations)
 
-    def payment_draft(self, party_id: int, year: int | None = None) -> PaymentDraft:
+    def payment_draft(self, party_id: int, year: int | None = None, *, for_debts: bool = False) -> PaymentDraft:
         """Load the initial data of the payment form for a member; fail if the member no longer exists."""
         with self._store.read() as unit:
-            return queries.load_payment_draft(unit.session, party_id, self._today(unit), year)
+            return queries.load_payment_draft(unit.session, party_id, self._today(unit), year, for_debts=for_debts)
 
     def record_payment(self, command: RecordPayment) -> int:
         """Record a payment, allocate it to what is owed, and return its id.
@@ -275,29 +296,30 @@ class PaymentActions(BaseService):
         )
         day = self._today(unit)
         _validate_payment(command, currency, day)
+        _lock_debts(unit, party_id, command.payer, command.allocation or ())
         same = select(Payment.id).where(Payment.operation == command.operation)
         if corrected is None and command.operation and (existing_id := unit.session.scalar(same)):
             return existing_id
-        command = _create_due_paid_before_call(unit, command, day)
-        chosen = command.allocation or {}
-        _lock_debts(unit, party_id, command.payer, chosen)
-        if corrected is None and command.operation and (existing_id := unit.session.scalar(same)):
-            return existing_id  # recorded while this action waited for the lock
         # Taking a number blocks while another workstation records the same cheque under another name.
         payment = corrected or Payment(number=take_payment_number(unit, day), operation=command.operation)
         check_not_duplicate_payment(unit, command, currency, excluded_id=corrected.id if corrected else 0)
-        by_party = queries.load_open_charges(unit.session, [party_id], chosen, with_covered=True)
-        owed = sum((charge.balance for charge in by_party.get(party_id or 0, ())), ZERO)
-        if not command.is_another and command.owed not in (None, owed):
-            raise build_balance_changed_error(name, owed, currency)
-        others = load_other_charges(unit.session, get_payer_key(party_id, command.payer), chosen)
-        charges = tuple(dict.fromkeys(chain(*by_party.values(), others)))
-        split = split_around_held_cheques(
-            unit, command, charges, _split_checked(command, charges, name, currency), currency, payment.id or 0
-        )
+        if command.owed is not None and not command.is_another:
+            owed = sum((due.balance for due in _load_dues(unit, party_id)), ZERO)
+            if owed != command.owed:
+                raise build_balance_changed_error(name, owed, currency)
+        enrolment = PayerEnrolment(unit, command.paid_on)
+        first_ids: list[int] = []
+        if command.allocation is not None:
+            command = replace(command, allocation=enrolment.create_dues(command.allocation))
+        elif party_id is not None:
+            first_ids = enrolment.choose_dues(party_id, command.amount, _load_debts(unit, party_id), command.year)
+        charges = _load_debts(unit, party_id, command.payer, command.allocation or ())
+        split = _split_checked(command, charges, first_ids, name, currency)
+        split = split_around_held_cheques(unit, command, charges, split, currency, payment.id or 0)
         for column, value in (Payment.column_values(command) | {"operation": payment.operation}).items():
             setattr(payment, column, value)
         save_payment(unit, payment, build_splits(split, _load_rest_category_id(unit, command)))
+        enrolment.link_payments([payment.id])
         if corrected is None:
             unit.set_undo_handler(PAYMENTS_COUNTER, first_id=payment.id, last_id=payment.id)
         return payment.id
@@ -310,35 +332,59 @@ class PaymentActions(BaseService):
                 unit.set_undo_handler(PAYMENTS_COUNTER, first_id=ids[0], last_id=ids[-1])
             return len(ids)
 
-    def mark_paid(
-        self, party_ids: Collection[int], method: PaymentMethod, paid_on: date, year: int | None = None
-    ) -> int:
-        """Record that members paid all that they owe, a household once, and return the number of payments.
+    def preview_mark_paid(
+        self, party_ids: Collection[int], year: int | None = None, choices: FullPaymentChoices = _AS_PROPOSED
+    ) -> FullPaymentPlan:
+        """Compute what :meth:`mark_paid` would do, without saving."""
+        with self._store.read() as unit:
+            season = load_payment_season(unit.session, self._today(unit), year)
+            return plan_full_payment(unit.session, season, party_ids, choices)
 
-        Those who owe nothing are skipped. Raises ``NothingOwedError`` if that is everybody, or ``ValidationError``.
+    def mark_paid(
+        self,
+        party_ids: Collection[int],
+        method: PaymentMethod,
+        paid_on: date,
+        year: int | None = None,
+        choices: FullPaymentChoices = _AS_PROPOSED,
+    ) -> int:
+        """Record that members paid a season in full, a household once, and return the number of payments.
+
+        Those who are to renew are enrolled, even if that leaves nothing to pay. Raises ``NothingOwedError`` if there is
+        nothing to record, ``ValidationError``, or ``UserError`` for a season that is closed or too far ahead.
         """
         with self._store.write(N_("Payment recorded")) as unit:
-            session, ids = unit.session, []
-            enrol_payers(unit, party_ids, paid_on, year)
-            for party_id in party_ids:
-                session.execute(select(Due.id).where(is_due_of([party_id])).with_for_update())
-                charges = queries.load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
-                held = load_held_amounts(session, Split.receivable_id.in_([charge.id for charge in charges]))
-                if parts := {due.id: due.balance for due in apply_allocations(charges, held) if due.balance > 0}:
+            lock_due_creation(unit)
+            season = load_payment_season(unit.session, self._today(unit), year)
+            plan = plan_full_payment(unit.session, season, party_ids, choices)
+            if not plan.charges:
+                raise NothingOwedError(N_("There is nothing left to pay."))
+            enrolment = PayerEnrolment(unit, paid_on)
+            for paid_year in plan.years:
+                members = [
+                    member for due in plan.renewals if due.plan.year == paid_year for member in due.plan.enrollees
+                ]
+                if members:
+                    enrolment.enrol([member.party_id for member in members], paid_year, with_household=False)
+                    label_enrolments(unit, [member.name for member in members], plan.labels[paid_year])
+            ids = []
+            for party_id, charges in plan.charges.items():
+                parts = {charge.id: charge.balance for charge in charges}
+                if amount := sum(parts.values(), ZERO):
                     command = RecordPayment(
                         party_id=party_id,
                         paid_on=paid_on,
-                        amount=sum(parts.values(), ZERO),
+                        amount=amount,
                         method=method,
                         allocation=parts,
                         is_another=True,
                     )
                     ids.append(self._save_payment(unit, command))
-            if not ids:
-                raise NothingOwedError(N_("There is nothing left to pay."))
+            unlinked_ids = enrolment.link_payments(ids)
             if len(ids) > 1:
                 unit.label(N_("{count} payments recorded"), count=len(ids))
-            unit.set_undo_handler(PAYMENTS_COUNTER, first_id=ids[0], last_id=ids[-1])
+            if ids:
+                unit.set_undo_handler(PAYMENTS_COUNTER, first_id=ids[0], last_id=ids[-1], enrolment_ids=unlinked_ids)
             return len(ids)
 
     def use_credit(self, party_id: int) -> Decimal:
@@ -346,8 +392,7 @@ class PaymentActions(BaseService):
         with self._store.write(N_("Credit used")) as unit:
             unit.label(N_("Credit of {name} used"), name=unit.get(Party, party_id).name)
             _lock_debts(unit, party_id)
-            charges = queries.load_open_charges(unit.session, [party_id], with_covered=True).get(party_id, ())
-            charges += load_other_charges(unit.session, party_id)
+            charges = _load_debts(unit, party_id)
             used = ZERO
             for credit in load_credits(unit.session, [party_id]).get(party_id, ()):
                 parts = split_payment(credit.amount, charges).parts
@@ -362,8 +407,9 @@ class PaymentActions(BaseService):
         with self._store.write(N_("Credit used")) as unit:
             payment = unit.load(Payment, command.id, command.version)
             unit.label(N_("Payment {number} allocated to dues"), number=payment.number)
-            command = replace(command, allocation=_create_chosen_dues(unit, command.allocation, self._today(unit)))
             _lock_debts(unit, payment.party_id, ids=command.allocation)
+            enrolment = PayerEnrolment(unit, self._today(unit))
+            command = replace(command, allocation=enrolment.create_dues(command.allocation))
             dues = queries.load_open_charges(unit.session, (), command.allocation)
             charges = chain(*dues.values(), load_other_charges(unit.session, None, command.allocation))
             unallocated = _load_credit(unit, payment)
@@ -372,6 +418,7 @@ class PaymentActions(BaseService):
             except OverAllocationError as error:
                 raise ValidationError({"allocation": error}) from error
             reallocate(unit, unallocated, split.parts, self._today(unit))
+            enrolment.link_payments([payment.id])
             unit.touch(payment)
 
     def give_credit(self, command: GiveCredit) -> None:
@@ -444,39 +491,6 @@ def _add_bounce_fee(unit: WriteUnit, payment: Payment, reversal: Reversal | None
     add_transaction(unit, expense, [SplitDraft(expense.amount, category_id=category_id)])
 
 
-def _create_due_paid_before_call(unit: WriteUnit, command: RecordPayment, today: date) -> RecordPayment:
-    """Create this year's due if a payment goes to it and it does not exist yet; return the command to record."""
-    party_id, session = command.party_id, unit.session
-    uncalled = None
-    if party_id is not None and (command.allocation is None or command.owed is not None):
-        uncalled = load_expected_charges(session, today, [party_id], command.year).get(party_id)
-    if command.allocation is not None:
-        command = replace(command, allocation=_create_chosen_dues(unit, command.allocation, command.paid_on))
-    if party_id is None or uncalled is None:
-        return command
-    charges = queries.load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
-    is_for_this_year = command.allocation is None and command.paid_on >= uncalled.starts_on - _EARLY_PAYMENT
-    debts = (*charges, uncalled, *load_other_charges(session, party_id))
-    is_paid = uncalled.id in split_payment(command.amount, debts).parts
-    if is_for_this_year and is_paid and command.amount > sum(charge.balance for charge in charges):
-        enrol_payers(unit, [party_id], command.paid_on, command.year)
-    if command.owed is not None and load_expected_charges(session, today, [party_id]):
-        return replace(command, owed=command.owed - uncalled.amount)  # the form counted a due that stays uncalled
-    return command
-
-
-def _create_chosen_dues(unit: WriteUnit, parts: Mapping[int, Decimal], paid_on: date) -> Mapping[int, Decimal]:
-    """Enrol for the dues that have a negative id in ``parts`` (see ``OpenDue``), and return the parts by real id."""
-    real_parts = {due_id: part for due_id, part in parts.items() if due_id > 0}
-    for charge_id, part in parts.items():
-        if charge_id < 0 and part > 0:
-            party_id, year = decode_expected_id(charge_id)
-            enrol_payers(unit, [party_id], paid_on, year)
-            due_id = unit.session.scalar(select(Enrolment.due_id).filter_by(party_id=party_id, year=year)) or charge_id
-            real_parts[due_id] = real_parts.get(due_id, ZERO) + part
-    return real_parts
-
-
 def undo_payments(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     """Undo payments by cancelling them; being numbered, they are never deleted."""
     rows = unit.session.scalars(
@@ -489,6 +503,9 @@ def undo_payments(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     for payment in rows:
         check_payment_editable(unit, payment)
         reverse_payment(unit, payment, _("Entered by mistake"), load_today(unit))
+    # These were enrolled in the same step, with nothing to pay.
+    unlinked = select(Enrolment).where(Enrolment.id.in_(values.get("enrolment_ids", ())))
+    end_enrolments(unit, unit.session.scalars(unlinked).all())
 
 
 def check_payment_editable(unit: WriteUnit, payment: Payment, *, is_matched: bool = False) -> None:
@@ -512,7 +529,7 @@ def insert_payments(
 ) -> list[int]:
     """Bulk-insert payments with their allocations and return their ids; ``day`` is today's date.
 
-    Raises ``ValidationError`` or ``OverpaidError``.
+    The payers must be enrolled already. Raises ``ValidationError`` or ``OverpaidError``.
     """
     currency = load_currency(unit.session)
     party_ids = {command.party_id for command in commands}
@@ -543,7 +560,8 @@ def insert_payments(
         _validate_payment(command, currency, day)
         debtor_ids = {command.party_id or 0, *(parties_by_due.get(id_, [0])[0] for id_ in command.allocation or ())}
         open_dues = list({charge.id: charge for id_ in debtor_ids for charge in charges.get(id_, ())}.values())
-        split = _split_checked(command, open_dues, command.reference or str(command.party_id), currency)
+        first_ids = [due.id for due in open_dues if due.is_due and due.year == command.year]
+        split = _split_checked(command, open_dues, first_ids, command.reference or str(command.party_id), currency)
         debtor_ids = {party_id for due_id in split.parts for party_id in parties_by_due[due_id]}
         charges |= {party_id: apply_allocations(charges.get(party_id, ()), split.parts) for party_id in debtor_ids}
         number = f"{series}-{first + index:04d}"
@@ -585,9 +603,11 @@ def _validate_payment(command: RecordPayment, currency: Currency, day: date) -> 
         raise ValidationError(errors)
 
 
-def _split_checked(command: RecordPayment, charges: Sequence[Charge], name: str, currency: Currency) -> PaymentSplit:
+def _split_checked(
+    command: RecordPayment, charges: Sequence[Charge], first_ids: Collection[int], name: str, currency: Currency
+) -> PaymentSplit:
     try:
-        split = split_payment(command.amount, charges, command.allocation)
+        split = split_payment(command.amount, charges, command.allocation, first_ids)
     except OverAllocationError as error:
         raise ValidationError({"allocation": error}) from error
     if split.rest > 0 and not (command.keep_credit or command.rest_category) and command.party_id is not None:
@@ -609,7 +629,7 @@ class PaymentAssignmentActions(PaymentActions):
     """Reassign payments to members."""
 
     def assign_payment(self, command: AssignPayment) -> None:
-        """Assign a payment to a member retroactively: to its oldest dues, with the rest as credit.
+        """Assign a payment to a member retroactively: to its season, then her oldest dues, with the rest as credit.
 
         Gifts, places and third members' dues are unchanged. A payment in a locked period keeps its payer and is
         reallocated from the first open date. Raises ``PaymentCancelledError``, ``PartlyRefundedError``, or
@@ -621,12 +641,14 @@ class PaymentAssignmentActions(PaymentActions):
             if payment.cancelled_on is not None:
                 raise PaymentCancelledError(N_("The payment {number} was already cancelled."), number=payment.number)
             check_not_refunded(session, [payment.id])
-            session.execute(select(Due.id).where(is_due_of([party.id])).with_for_update())
+            _lock_debts(unit, party.id)
             others = _load_third_party_splits(unit, payment, party.id)
             available = payment.amount - sum((other.amount for other in others), ZERO)
+            enrolment = PayerEnrolment(unit, payment.paid_on)
+            year = _find_paid_season(unit, payment)
+            first_ids = enrolment.choose_dues(party.id, available, _load_dues(unit, party.id), year, with_next=True)
             allocate_anew(unit, payment, [*others, SplitDraft(available)], open_on)  # its dues are open again
-            charges = queries.load_open_charges(session, [party.id], with_covered=True).get(party.id, ())
-            split = split_payment(available, charges)
+            split = split_payment(available, _load_dues(unit, party.id), first_ids=first_ids)
             label = _WITH_CREDIT if split.rest else _ASSIGNED
             if payment.paid_on >= open_on:
                 payment.party_id = party.id
@@ -642,7 +664,15 @@ class PaymentAssignmentActions(PaymentActions):
                 label, number=payment.number, name=party.name, credit=format_money(split.rest, load_currency(session))
             )
             allocate_anew(unit, payment, [*others, *build_splits(split)], open_on)
+            enrolment.link_payments([payment.id])
             unit.touch(payment)
+
+
+def _find_paid_season(unit: WriteUnit, payment: Payment) -> int | None:
+    """Return the year of the first season that a payment pays and that is not over, or None."""
+    ids = [part.receivable_id for part in load_allocations(unit.session, is_of_payments([payment.id]))]
+    query = select(func.min(Campaign.year)).join(Due).where(Due.id.in_(ids), Campaign.ends_on >= load_today(unit))
+    return unit.session.scalar(query)
 
 
 def _load_third_party_splits(unit: WriteUnit, payment: Payment, party_id: int) -> list[SplitDraft]:

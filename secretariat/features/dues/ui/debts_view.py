@@ -628,7 +628,7 @@ class DebtsView(QWidget):
     @cached_property
     def payment_controller(self) -> PaymentPanelController:
         """Return the controller of the payment panel, creating it on first use."""
-        controller = PaymentPanelController(self._context, self)
+        controller = PaymentPanelController(self._context, self, for_debts=True)
         add_page(self._record, controller.panel)
         controller.panel.closed.connect(self._back_to_list)
         controller.done.connect(self._back_to_list)
@@ -807,7 +807,9 @@ class DebtsView(QWidget):
     def _build_selection_menu(self, rows: Sequence[DebtRow]) -> QMenu:
         menu, party_ids = self.list.table.create_context_menu(rows), [row.id for row in rows]
         mark_paid = menu.addAction(
-            _("Has paid…"), lambda: ask_and_mark_paid(self, self._context, party_ids), needs=Permission.MONEY
+            _("Has paid…"),
+            lambda: ask_and_mark_paid(self, self._context, party_ids, for_debts=True),
+            needs=Permission.MONEY,
         )
         mark_paid.setEnabled(self.inspector.pay.isEnabled() and all(row.is_for_dues for row in rows))
         menu.addAction(pgettext("dues", "Remind"), self._remind).setEnabled(any(row.late for row in rows))

@@ -184,10 +184,13 @@ class BatchEntry:
         )
 
     def list_unpaid_others(self, cache: PayerCache) -> list[Charge]:
-        """List the payer's places and sales to which nothing of this payment goes."""
+        """List the payer's places, sales and dues of earlier seasons to which nothing of this payment goes."""
         parts = self.split_own_amount(cache).parts if self.amount and not self.is_whole else None
         debts = cache.get_account(self.payer).dues
-        return [debt for debt in debts if parts is not None and not debt.is_due and debt.id not in parts]
+        if parts is None:
+            return []
+        paid_year = max((debt.year for debt in debts if debt.is_due and debt.id in parts), default=0)
+        return [debt for debt in debts if debt.id not in parts and (not debt.is_due or debt.year < paid_year)]
 
     def build_command(self, cache: PayerCache, *, is_another: bool) -> RecordPayment:
         """Build the command that records the payment; payer and date must be set. Raises ``ValidationError``."""
@@ -288,14 +291,19 @@ def build_correction_entry(line: PaymentBatchLine, cache: PayerCache) -> BatchEn
         keeps_credit=bool(line.credit),
         category_id=category_id,
         is_whole=category_id is not None and not own,
-        first_id=next((share.receivable_id for share in own if not share.part.is_due), None),
+        first_id=next((share.receivable_id for share in sorted(own, key=lambda share: share.part.is_due)), None),
         account_id=None if line.method is PaymentMethod.CHEQUE else line.account_id,
         corrected=line,
     )
 
 
 def _split_amount(account: PayerAccount, amount: Decimal) -> PaymentSplit:
-    return split_payment(amount, account.dues, account.expected if amount == account.expected_amount else None)
+    """Split an amount as expected, or else to a debt of exactly that amount, or else to the expected dues first."""
+    if amount == account.expected_amount:
+        return split_payment(amount, account.dues, account.expected)
+    exact_ids = {debt.id for debt in account.dues if debt.balance == amount}
+    first_ids = (exact_ids & account.expected.keys()) or exact_ids or account.expected
+    return split_payment(amount, account.dues, first_ids=first_ids)
 
 
 class BatchEntryRow(CardPanel):
@@ -392,7 +400,7 @@ class BatchEntryRow(CardPanel):
         self.method.value_changed.connect(self._on_edited)
 
     def _add_other_debts(self) -> None:
-        """Raise the amount so that it also pays the payer's places and sales."""
+        """Raise the amount so that it also pays the payer's other debts."""
         entry = self.read_entry()
         unpaid = (debt.balance for debt in entry.list_unpaid_others(self._cache))
         self.amount.set_value(sum(unpaid, entry.amount or ZERO))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -16,13 +16,13 @@ from PySide6.QtWidgets import QCheckBox, QLabel, QLineEdit, QWidget
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rows import OpenDue, PaymentDraft
 from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentDestinations
-from secretariat.features.dues.rules import PaymentSplit, split_payment
+from secretariat.features.dues.rules import PaymentSplit, apply_allocations, split_payment
 from secretariat.features.dues.service.payments import build_balance_changed_error
 from secretariat.features.finance.rules import ZERO, CategoryKey, PaymentMethod
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
@@ -74,8 +74,7 @@ class _AllocationLine(QWidget):
         super().__init__(parent)
         self.due = due
         self.box = QCheckBox(self)
-        self.box.setChecked(True)
-        self.box.setVisible(can_untick)
+        self.box.setVisible(can_untick or not due.is_proposed)
         self.box.setAccessibleName(_("Pay {reference}", reference=due.reference or due.label))
         self.box.toggled.connect(lambda _on: self.ticked.emit())
         self.part = label("", "strong")
@@ -96,7 +95,8 @@ class _AllocationLine(QWidget):
         """Show the amount allocated to the due and the remaining balance."""
         rest = self.due.charge.balance - part
         self.part.setText(format_money(part, currency) if part else "—")
-        self.rest.setText(format_money(rest, currency))
+        is_owed = part > 0 or self.due.charge.id > 0  # a season to renew is no debt until it is paid for
+        self.rest.setText(format_money(rest, currency) if is_owed else "")
         set_prop(self.rest, tone="" if rest else "ok")
 
 
@@ -104,6 +104,7 @@ class AllocationCard(Panel):
     """Show a payer's open dues, oldest first, then places and sales; unticked ones get no part of the payment."""
 
     changed = Signal()
+    ticked = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__("soft", margins=(12, 6, 12, 6), spacing=4, parent=parent)
@@ -125,8 +126,12 @@ class AllocationCard(Panel):
         self.gift.hide()
 
     def set_draft(self, draft: PaymentDraft | None) -> None:
-        """Show a member's open dues, or hide the card for None; unticked dues stay unticked."""
-        unticked = {line.due.charge.id for line in self._lines if not line.box.isChecked()}
+        """Show a member's open dues, or hide the card for None; what the user ticked or unticked stays so."""
+        choices = {
+            line.due.charge.id: line.box.isChecked()
+            for line in self._lines
+            if line.box.isChecked() != line.due.is_proposed
+        }
         is_same_payer = self._draft is not None and draft is not None and self._draft.party_id == draft.party_id
         self._draft = None
         self.gift.setChecked(is_same_payer and self.gift.isChecked())
@@ -139,12 +144,15 @@ class AllocationCard(Panel):
         debts = (*draft.dues, *draft.others)
         self._lines = [_AllocationLine(due, can_untick=len(debts) > 1) for due in debts]
         for line in self._lines:
-            line.box.setChecked(line.due.charge.id not in unticked)
+            line.box.setChecked(choices.get(line.due.charge.id, line.due.is_proposed))
+            line.ticked.connect(self.ticked)
             line.ticked.connect(self._update_split)
             self._box.addWidget(line)
         hint = "" if debts else _("This member owes nothing.")
         if draft.credit:
             hint = " ".join((hint, _("Credit: {amount}.", amount=format_money(draft.credit, draft.currency)))).strip()
+        if household := list(dict.fromkeys(name for due in draft.dues for name in due.household)):
+            hint = " ".join((hint, _("Renewing also enrols {names}.", names=format_list(household)))).strip()
         self.hint_label.setText(hint)
         self.hint_label.setVisible(bool(hint))
         self._balance_header.setVisible(bool(debts))
@@ -156,14 +164,17 @@ class AllocationCard(Panel):
         self._update_split()
 
     def compute_split(self) -> PaymentSplit:
-        """Split the payment amount among the ticked dues, oldest first."""
-        charges = [line.due.charge for line in self._lines if line.box.isChecked()]
-        return split_payment(self._amount or ZERO, charges)
+        """Split the payment amount among the ticked dues, oldest first, if possible around held cheques."""
+        dues = [line.due for line in self._lines if line.box.isChecked()]
+        charges = [due.charge for due in dues]
+        uncovered = apply_allocations(charges, {due.charge.id: due.held for due in dues})
+        splits = [split_payment(self._amount or ZERO, debts) for debts in (uncovered, charges)]
+        return min(splits, key=lambda split: split.rest)
 
-    def get_manual_allocation(self) -> Mapping[int, Decimal] | None:
-        """Return the amounts by due id if a debt is unticked or is no due, or None for the default allocation."""
-        is_default = all(line.box.isChecked() and line.due.charge.is_due for line in self._lines)
-        return None if is_default else self.compute_split().parts
+    @property
+    def expected(self) -> Decimal:
+        """Return the amount to suggest for the ticked dues."""
+        return sum((line.due.expected for line in self._lines if line.box.isChecked()), ZERO)
 
     @property
     def excess(self) -> Decimal:
@@ -295,6 +306,7 @@ class PaymentPanel(SidePanel):
         self.form.submitted.connect(self.submit)
         self.method.value_changed.connect(self._show_method_fields)
         self.payer.value_changed.connect(self._on_payer_changed)
+        self.allocation.ticked.connect(self._suggest_amount)
         self.allocation.changed.connect(lambda: self.strip.set_result("bad", ""))
 
     # Updates from the page
@@ -351,9 +363,12 @@ class PaymentPanel(SidePanel):
 
     def _apply_draft(self, draft: PaymentDraft) -> None:
         self._draft = draft
-        if "amount" not in self._edited_keys:
-            self.amount.set_value(draft.expected or None)
         self.allocation.set_draft(draft)
+        self._suggest_amount()
+
+    def _suggest_amount(self) -> None:
+        if "amount" not in self._edited_keys:
+            self.amount.set_value(self.allocation.expected or None)
         self.allocation.set_amount(self.amount.value())
 
     def begin_entry(self) -> None:
@@ -435,7 +450,7 @@ class PaymentPanel(SidePanel):
             cheque_number=values["cheque_number"] if is_cheque else "",
             bank=values["bank"] if is_cheque else "",
             reference="" if is_cheque else values["reference"],
-            allocation=self.allocation.get_manual_allocation(),
+            allocation=self.allocation.compute_split().parts if self._draft is not None else None,
             keep_credit=self.allocation.excess > 0,
             rest_category=CategoryKey.GIFTS if self.allocation.excess and self.allocation.gift.isChecked() else None,
             account_id=values["account_id"],
@@ -491,8 +506,9 @@ class PaymentPanelController(QObject):
 
     done = Signal()
 
-    def __init__(self, context: UiContext, view: QWidget, year: int | None = None) -> None:
+    def __init__(self, context: UiContext, view: QWidget, year: int | None = None, *, for_debts: bool = False) -> None:
         super().__init__(view)
+        self._for_debts = for_debts
         self.year = year  # the season on screen; call ``refresh`` after changing it
         self._context, self._view, self._app = context, view, context.opened
         self.panel = PaymentPanel(context)
@@ -510,7 +526,7 @@ class PaymentPanelController(QObject):
         year = self.year
         return act(
             self._context,
-            lambda _progress: app.dues.payment_draft(party_id, year),
+            lambda _progress: app.dues.payment_draft(party_id, year, for_debts=self._for_debts),
             on_done=show or self.panel.set_draft,
             owner=self._view,
         )

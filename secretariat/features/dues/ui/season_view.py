@@ -335,8 +335,16 @@ class SeasonView(QWidget):
                 self.live.call_when_loaded(self._show_renewals)
             case MemberDuesRoute(party_id):
                 self.live.call_when_loaded(lambda: self._show_member(party_id))
+            case NewPaymentRoute(int(party_id), int(paid_year)):
+                self._enter_season_payment(party_id, paid_year)
             case NewPaymentRoute(int(party_id)):
-                self.live.call_when_loaded(lambda: self.enter_payment(party_id))
+                dues = self._context.opened.dues
+                act(
+                    self._context,
+                    lambda _progress: dues.payment_draft(party_id).proposed_year,
+                    on_done=lambda proposed_year: self._enter_season_payment(party_id, proposed_year),
+                    owner=self,
+                )
             case NewCampaignRoute():
                 self.start_new_season()
             case CallMissingDuesRoute():
@@ -344,6 +352,10 @@ class SeasonView(QWidget):
                 self.live.call_when_loaded(self.year_actions.call_missing)
             case DuesRoute():
                 self.show_year(None)
+
+    def _enter_season_payment(self, party_id: int, year: int | None) -> None:
+        self.show_year(year)
+        self.live.call_when_loaded(lambda: self.enter_payment(party_id))
 
     def _show_debtors(self) -> None:
         totals = self.season.totals

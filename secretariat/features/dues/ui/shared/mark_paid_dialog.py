@@ -1,58 +1,108 @@
-"""Record that members paid what they owe, asking only for the payment method and the date."""
+"""Record that members paid a season in full, which enrols those who are to renew."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
+from dataclasses import dataclass, replace
 from datetime import date
+from functools import partial
 
-from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QCheckBox, QWidget
 
+from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.roles import Permission
 from secretariat.core.routes import NewPaymentRoute
-from secretariat.features.dues.rows import PaymentDraft
+from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.dues.queries.full_payment import FullPaymentChoices, FullPaymentPlan
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
-from secretariat.features.finance.rules import ZERO, PaymentMethod
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.basic_controls import button, fill_layout, set_shown
+from secretariat.ui.widgets.basic_controls import button, clear_layout, column, fill_layout, label, set_shown
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _MAX_NAMES = 4
+_MAX_HOUSEMATE_BOXES = 6
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Proposal:
+    """Hold what the dialog opens with; ``seasons`` is empty unless the user has to choose one."""
+
+    party_ids: tuple[int, ...]
+    year: int | None
+    choices: FullPaymentChoices
+    plan: FullPaymentPlan
+    seasons: tuple[MembershipPeriod, ...]
 
 
 @needs(Permission.MONEY)
-def ask_and_mark_paid(parent: QWidget, context: UiContext, party_ids: Collection[int], year: int | None = None) -> None:
-    """Open « A payé » for those of the members who owe something, or say that none does."""
-    dues, ids = context.opened.dues, tuple(party_ids)
+def ask_and_mark_paid(
+    parent: QWidget, context: UiContext, party_ids: Collection[int], year: int | None = None, *, for_debts: bool = False
+) -> None:
+    """Open « A payé » for members, or say that they have nothing to pay.
 
-    def open_dialog(drafts: Sequence[PaymentDraft]) -> None:
-        if debtors := [draft for draft in drafts if any(due.charge.balance > due.held for due in draft.dues)]:
-            MarkPaidDialog(parent, context, debtors).open()
-        elif drafts:
-            text = ngettext("This member has nothing to pay.", "These members have nothing to pay.", len(drafts))
+    ``year`` is the season on screen, if any; ``for_debts`` says that the screen shows debts instead.
+    """
+    app = context.opened
+    ids = tuple(party_ids)
+    choices = FullPaymentChoices(with_housemates=True, for_debts=for_debts)
+
+    def open_dialog(proposal: _Proposal) -> None:
+        if proposal.plan.names:
+            MarkPaidDialog(parent, context, proposal).open()
+        elif ids:
+            text = ngettext("This member has nothing to pay.", "These members have nothing to pay.", len(ids))
             context.notify(text, kind="refused")
 
-    act(context, lambda _progress: [dues.payment_draft(id_, year) for id_ in ids], on_done=open_dialog, owner=parent)
+    act(context, lambda _progress: _load_proposal(app, ids, year, choices), on_done=open_dialog, owner=parent)
+
+
+def _load_proposal(
+    app: Application, party_ids: tuple[int, ...], year: int | None, choices: FullPaymentChoices
+) -> _Proposal:
+    seasons: tuple[MembershipPeriod, ...] = ()
+    if year is None and not choices.for_debts and (next_season := app.dues.next_season()):
+        seasons = (app.association.period(), next_season)
+        year = seasons[0].year
+    plan = app.dues.preview_mark_paid(party_ids, year, choices)
+    if seasons and not plan.charges:
+        year = seasons[1].year
+        plan = app.dues.preview_mark_paid(party_ids, year, choices)
+    return _Proposal(party_ids=party_ids, year=year, choices=choices, plan=plan, seasons=seasons)
 
 
 class MarkPaidDialog(ModalDialog):
     """Ask how and when some members paid, then record one payment for each member or household."""
 
-    def __init__(self, parent: QWidget, context: UiContext, debtors: Sequence[PaymentDraft]) -> None:
-        balances = {due.charge.id: max(due.charge.balance - due.held, ZERO) for draft in debtors for due in draft.dues}
-        total = format_money(sum(balances.values(), ZERO), debtors[0].currency)
-        super().__init__(parent, _("Payment of {amount}", amount=total), _format_names(debtors), size=QSize(520, 300))
-        self._context, self._party_ids = context, tuple(draft.party_id for draft in debtors)
+    def __init__(self, parent: QWidget, context: UiContext, proposal: _Proposal) -> None:
+        super().__init__(parent, _("Payment"), _format_names(proposal.plan.names.values()))
+        self.setMinimumWidth(520)
+        self._context = context
+        self._party_ids = proposal.party_ids
+        self._year = proposal.year
+        self._choices = proposal.choices
+        self._plan = proposal.plan
+        if proposal.seasons:
+            options = [(str(season.year), season.label) for season in proposal.seasons]
+            self.season = SegmentedControl(options, name=_("Season"), stretch=True)
+            self.season.choose(str(proposal.year))
+            self.season.chosen.connect(self._change_season)
+            self.body.addWidget(self.season)
+        self.summary = label("", wrap=True)
+        self.housemate_boxes: dict[tuple[int, ...], QCheckBox] = {}
+        self.debt_boxes: dict[int, QCheckBox] = {}
+        self._boxes = column(spacing=4)
         self.method = PaymentMethodSelector()
         self.method.set_value(PaymentMethod.CHEQUE if context.member_kind.has_persons else PaymentMethod.TRANSFER)
         self.paid_on = DateEdit(DateTense.PAST, context.today(), today=context.today)
@@ -62,17 +112,21 @@ class MarkPaidDialog(ModalDialog):
         self.form.submitted.connect(self.submit)
         self.strip = ResultStrip("bad")
         self.strip.set_result("bad", "")
-        fill_layout(self.body, self.form, self.strip, None)
+        fill_layout(self.body, self.summary, self._boxes, self.form, self.strip, None)
         self.other_amount = button(_("Another amount…"), "link", on=self._open_payment_form)
         self.footer.insertWidget(0, self.other_amount)
-        set_shown(self.other_amount, len(debtors) == 1)
         self.add_button(_("Cancel"), on=self.reject)
         self.save_button = self.add_button(_("Save"), "primary", icon="check", on=self.submit, is_default=True)
+        self._show_plan(proposal.plan)
         self.save_button.setFocus()
 
     def submit(self) -> None:
         """Record the payments and close, or show why they were refused."""
-        dues, party_ids = self._context.opened.dues, self._party_ids
+        if not self.save_button.isEnabled():
+            return
+        mark_paid = partial(
+            self._context.opened.dues.mark_paid, self._party_ids, year=self._year, choices=self._choices
+        )
         answer: tuple[PaymentMethod, date] | None = build_command_from_form(
             self.form, lambda values: (values["method"], values["paid_on"]), on_refused=self._show_error
         )
@@ -81,11 +135,70 @@ class MarkPaidDialog(ModalDialog):
                 self._context,
                 self.form,
                 answer,
-                lambda method_and_date: dues.mark_paid(party_ids, *method_and_date),
+                lambda method_and_date: mark_paid(*method_and_date),
                 on_done=lambda _result: self.accept(),
                 on_refused=self._show_error,
                 owner=self,
             )
+
+    def _show_plan(self, plan: FullPaymentPlan) -> None:
+        self._plan = plan
+        title = _("Payment of {amount}", amount=format_money(plan.total, plan.currency))
+        if plan.renewals and not plan.total:
+            title = _("Enrolment without a payment")
+        self.title.setText(title)
+        self.setWindowTitle(title)
+        self.setAccessibleName(title)
+        if plan.names:
+            self.subtitle.setText(_format_names(plan.names.values()))
+        self.summary.setText(_format_summary(plan))
+        if not (self.housemate_boxes or self.debt_boxes):
+            self._add_boxes(plan)
+        self.form.setEnabled(plan.total > 0)
+        set_shown(self.other_amount, len(plan.names) == 1)
+        self.save_button.setEnabled(bool(plan.charges))
+
+    def _add_boxes(self, plan: FullPaymentPlan) -> None:
+        groups: list[tuple[int, ...]] = [(party_id,) for party_id in plan.housemates]
+        if len(groups) > _MAX_HOUSEMATE_BOXES:
+            groups = [tuple(plan.housemates)]
+        for party_ids in groups:
+            names = _format_names([plan.housemates[party_id] for party_id in party_ids])
+            text = _("Also renew {names} (same household)", names=names)
+            self.housemate_boxes[party_ids] = self._add_box(text, is_ticked=True)
+        for year, owed in sorted(plan.debts.items()):
+            amount = format_money(owed, plan.currency)
+            text = _("Add the {amount} still owed for {year}", amount=amount, year=plan.labels[year])
+            self.debt_boxes[year] = self._add_box(text, is_ticked=False)
+
+    def _add_box(self, text: str, *, is_ticked: bool) -> QCheckBox:
+        box = QCheckBox(text.replace("&", "&&"), self)
+        box.setChecked(is_ticked)
+        box.toggled.connect(self._reload)
+        self._boxes.addWidget(box)
+        return box
+
+    def _change_season(self, key: str) -> None:
+        self._year = int(key)
+        clear_layout(self._boxes)
+        self.housemate_boxes.clear()
+        self.debt_boxes.clear()
+        self._reload()
+
+    def _reload(self) -> None:
+        """Compute the amount for what is ticked; nothing can be saved until it is shown."""
+        left_out_ids = frozenset(id_ for ids, box in self.housemate_boxes.items() if not box.isChecked() for id_ in ids)
+        debt_years = frozenset(year for year, box in self.debt_boxes.items() if box.isChecked())
+        choices = replace(self._choices, left_out_ids=left_out_ids, debt_years=debt_years)
+        self._choices = choices
+        self.save_button.setEnabled(False)
+        preview = partial(self._context.opened.dues.preview_mark_paid, self._party_ids, self._year, choices)
+
+        def show(plan: FullPaymentPlan) -> None:
+            if choices is self._choices:
+                self._show_plan(plan)
+
+        act(self._context, lambda _progress: preview(), on_done=show, owner=self)
 
     def _show_error(self, error: UserError) -> None:
         if not show_field_errors(self.form, error):
@@ -93,10 +206,21 @@ class MarkPaidDialog(ModalDialog):
 
     def _open_payment_form(self) -> None:
         self.reject()
-        self._context.go_to(NewPaymentRoute(self._party_ids[0]))
+        (party_id,) = self._plan.names
+        year = self._plan.years[0] if self._choices.for_debts else self._year
+        self._context.go_to(NewPaymentRoute(party_id, year))
 
 
-def _format_names(debtors: Sequence[PaymentDraft]) -> str:
-    if len(debtors) > _MAX_NAMES:
-        return ngettext("{count} member", "{count} members", len(debtors))
-    return format_list([draft.name for draft in debtors])
+def _format_summary(plan: FullPaymentPlan) -> str:
+    if not plan.charges:
+        return _("There is nothing left to pay for this season.")
+    text = _("Dues for {years}.", years=format_list([plan.labels[year] for year in plan.years]))
+    if plan.credit_used:
+        text += " " + _("A credit of {amount} is deducted.", amount=format_money(plan.credit_used, plan.currency))
+    return text
+
+
+def _format_names(names: Collection[str]) -> str:
+    if len(names) > _MAX_NAMES:
+        return ngettext("{count} member", "{count} members", len(names))
+    return format_list(list(names))

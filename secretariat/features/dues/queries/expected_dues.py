@@ -1,0 +1,111 @@
+"""Load the dues that do not exist yet, and that a payment would create by enrolling its member."""
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.features.association.models import Association
+from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.dues.queries.enrolment_plan import load_renewals, plan_enrolments
+from secretariat.features.dues.queries.rates import find_open_next_season, load_period
+from secretariat.features.dues.queries.season_prices import PlannedDue, load_season_terms
+from secretariat.features.dues.rules import Charge
+from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, PaymentSeason
+from secretariat.features.finance.models import Split
+from secretariat.features.finance.queries.allocations import load_credits, load_held_amounts
+from secretariat.features.finance.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.finance.rules import ZERO
+
+_YEAR_FACTOR = 10_000
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ExpectedDue:
+    """Hold a planned due as a charge with a negative id, on which the credit that enrolling uses counts as paid.
+
+    For those who join their household's due, the charge includes what is left to pay on it.
+    """
+
+    plan: PlannedDue
+    charge: Charge
+
+
+def decode_expected_id(charge_id: int) -> tuple[int, int]:
+    """Return the (party id, year) that the negative id of an expected due stands for."""
+    return divmod(-charge_id, _YEAR_FACTOR)
+
+
+def load_payment_season(session: Session, today: date, year: int | None = None) -> PaymentSeason:
+    """Load what decides the season of a payment; ``year`` is the one named or on screen, if any."""
+    return PaymentSeason(
+        today=today,
+        running_year=load_period(session, today).year,
+        year=year,
+        is_rolling=session.scalar(select(Association.year_kind)) is MembershipYearKind.ROLLING,
+    )
+
+
+def load_expected_dues(
+    session: Session, season: PaymentSeason, party_ids: Collection[int] | None = None, *, with_next: bool = False
+) -> list[ExpectedDue]:
+    """Load the dues expected from members for a season, earliest first, even those with nothing left to pay.
+
+    ``with_next`` adds to the running season the next one, if it is open. A rolling year can always be paid a little
+    before its anniversary.
+    """
+    today = season.today
+    plans = list(load_renewals(session, load_season_terms(session, today, season.year), party_ids).values())
+    if season.is_running and season.is_rolling:
+        horizon = today + EARLY_PAYMENT
+        for year in range(today.year, horizon.year + 1):
+            coming = plan_enrolments(session, load_season_terms(session, today, year), party_ids)
+            plans += [due for due in coming.by_party.values() if today < due.starts_on <= horizon]
+    elif season.is_running and with_next and (next_season := find_open_next_season(session, today)):
+        plans += load_renewals(session, load_season_terms(session, today, next_season.year), party_ids).values()
+    return price_expected_dues(session, today, plans)
+
+
+def price_expected_dues(session: Session, today: date, plans: Iterable[PlannedDue]) -> list[ExpectedDue]:
+    """Work out what would be left to pay on planned dues, counting a household's once."""
+    by_id = {-(plan.party_id * _YEAR_FACTOR + plan.year): plan for plan in plans}
+    credits = load_credits(session) if by_id else {}
+    expected = []
+    for charge_id, plan in by_id.items():
+        amount = max(plan.owed + _load_uncovered_balance(session, plan.due_id), ZERO)
+        credit = sum((part.amount for party_id in plan.party_ids for part in credits.get(party_id, ())), ZERO)
+        charge = Charge(
+            id=charge_id,
+            year=plan.year,
+            label=plan.label,
+            amount=amount,
+            paid=min(credit, amount),
+            called_on=today,
+            due_on=plan.due_on,
+            starts_on=plan.starts_on,
+            ends_on=plan.ends_on,
+        )
+        expected.append(ExpectedDue(plan=plan, charge=charge))
+    return expected
+
+
+def load_expected_charges(
+    session: Session, season: PaymentSeason, party_ids: Collection[int] | None = None, *, with_next: bool = False
+) -> dict[int, list[Charge]]:
+    """Load by party id those of :func:`load_expected_dues` that leave something to pay."""
+    charges: dict[int, list[Charge]] = {}
+    for due in load_expected_dues(session, season, party_ids, with_next=with_next):
+        if due.charge.balance > 0:
+            for party_id in due.plan.party_ids:
+                charges.setdefault(party_id, []).append(due.charge)
+    return charges
+
+
+def _load_uncovered_balance(session: Session, due_id: int | None) -> Decimal:
+    if due_id is None:
+        return ZERO
+    amount, paid = load_amount_and_paid(session, due_id)
+    return amount - paid - load_held_amounts(session, Split.receivable_id == due_id).get(due_id, ZERO)

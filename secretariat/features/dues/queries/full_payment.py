@@ -1,0 +1,147 @@
+"""Compute what « A payé » would record for some members, without writing."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.features.association.queries import load_currency
+from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
+from secretariat.features.dues.queries.expected_dues import ExpectedDue, load_expected_dues, price_expected_dues
+from secretariat.features.dues.queries.payments_and_credits import load_open_charges
+from secretariat.features.dues.queries.rates import load_season
+from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.rules import Charge, apply_allocations
+from secretariat.features.dues.rules.payment_season import PaymentSeason
+from secretariat.features.finance.queries.allocations import load_held_amounts
+from secretariat.features.finance.rules import ZERO
+from secretariat.features.members.models import HouseholdMember, Party
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FullPaymentChoices:
+    """Hold the housemates whom the user unticked and the earlier seasons whose debts she ticked.
+
+    Those who share a household rate are renewed together; ``with_housemates`` adds those who have their own rate.
+    With ``for_debts``, all that is owed today is paid, whatever its season, and nobody is enrolled.
+    """
+
+    left_out_ids: frozenset[int] = frozenset()
+    debt_years: frozenset[int] = frozenset()
+    with_housemates: bool = False
+    for_debts: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FullPaymentPlan:
+    """Hold the payments and enrolments to record, and what the user may tick or untick."""
+
+    charges: Mapping[int, Sequence[Charge]]  # by payer; a household's due is under one of its members
+    renewals: Sequence[ExpectedDue]
+    names: Mapping[int, str]  # of the chosen members who are concerned, by party id
+    housemates: Mapping[int, str]  # who can be renewed with them, ticked or not
+    debts: Mapping[int, Decimal]  # by earlier season, ticked or not
+    labels: Mapping[int, str]  # of the seasons, by year
+    currency: str
+
+    @property
+    def total(self) -> Decimal:
+        return sum((charge.balance for charges in self.charges.values() for charge in charges), ZERO)
+
+    @property
+    def credit_used(self) -> Decimal:
+        return sum((due.charge.paid for due in self.renewals), ZERO)
+
+    @property
+    def years(self) -> list[int]:
+        return sorted({charge.year for charges in self.charges.values() for charge in charges})
+
+
+def plan_full_payment(
+    session: Session, season: PaymentSeason, party_ids: Collection[int], choices: FullPaymentChoices
+) -> FullPaymentPlan:
+    """Plan the payment of all that members have left to pay for a season, apart from what held cheques cover."""
+    proposed = _propose_renewals(session, season, party_ids, choices)
+    expected: dict[int, ExpectedDue] = {}
+    expected_by_party: dict[int, list[Charge]] = {}
+    for party_id, dues in proposed.items():
+        for due in _leave_out(session, season.today, dues, choices.left_out_ids):
+            expected[due.charge.id] = due
+            expected_by_party.setdefault(party_id, []).append(due.charge)
+    open_charges = load_open_charges(session, party_ids, with_covered=True)
+    held = load_held_amounts(session)
+    all_names = dict(session.execute(select(Party.id, Party.name).where(Party.id.in_(party_ids))).all())
+    counted_ids = {due.plan.due_id for due in expected.values()}  # the charge of those who join a due includes it
+    charges: dict[int, list[Charge]] = {}
+    names: dict[int, str] = {}
+    earlier: dict[int, Charge] = {}
+    for party_id in party_ids:
+        owed = [charge for charge in apply_allocations(open_charges.get(party_id, ()), held) if charge.balance > 0]
+        if choices.for_debts:
+            paid = [charge for charge in owed if charge.called_on <= season.today]
+        else:
+            paid = season.select_dues([*owed, *expected_by_party.get(party_id, ())])
+        offered = [
+            charge for charge in owed if charge not in paid and charge.year < (season.year or season.running_year)
+        ]
+        earlier |= {charge.id: charge for charge in offered}
+        if paid or offered:
+            names[party_id] = all_names[party_id]
+        for charge in (*paid, *(debt for debt in offered if debt.year in choices.debt_years)):
+            if charge.id not in counted_ids:
+                counted_ids.add(charge.id)
+                charges.setdefault(party_id, []).append(charge)
+    debts: dict[int, Decimal] = {}
+    for charge in earlier.values():
+        debts[charge.year] = debts.get(charge.year, ZERO) + charge.balance
+    years = {*debts, *(charge.year for paid in charges.values() for charge in paid)}
+    members = [member for dues in proposed.values() for due in dues for member in due.plan.enrollees]
+    return FullPaymentPlan(
+        charges=charges,
+        renewals=[due for due in expected.values() if due.charge.id in counted_ids],
+        names=names,
+        housemates={member.party_id: member.name for member in members if member.party_id not in all_names},
+        debts=debts,
+        labels={year: load_season(session, year).label for year in years},
+        currency=load_currency(session).code,
+    )
+
+
+def _propose_renewals(
+    session: Session, season: PaymentSeason, party_ids: Collection[int], choices: FullPaymentChoices
+) -> dict[int, list[ExpectedDue]]:
+    """Load by party id the expected dues that each chosen member would pay, for herself and for her housemates."""
+    if choices.for_debts:
+        return {}
+    chosen_ids = set(party_ids)
+    proposed: dict[int, list[ExpectedDue]] = {}
+    payer_ids: dict[int | None, int] = {}  # by household
+    for due in load_expected_dues(session, season, party_ids):
+        for member in due.plan.enrollees:
+            if member.party_id in chosen_ids:
+                proposed.setdefault(member.party_id, []).append(due)
+                payer_ids.setdefault(member.household_id, member.party_id)
+    payer_ids.pop(None, None)
+    if choices.with_housemates and payer_ids:
+        housemates = select(HouseholdMember.party_id).where(HouseholdMember.household_id.in_(payer_ids))
+        for due in load_expected_dues(session, season, session.scalars(housemates).all()):
+            own = proposed[payer_ids[due.plan.enrollees[0].household_id]]
+            if chosen_ids.isdisjoint(due.plan.party_ids) and due.plan.year == own[0].plan.year:
+                own.append(due)
+    return proposed
+
+
+def _leave_out(
+    session: Session, today: date, dues: Sequence[ExpectedDue], left_out_ids: frozenset[int]
+) -> Iterator[ExpectedDue]:
+    """Yield expected dues as they are priced without some members."""
+    for due in dues:
+        if left_out_ids.isdisjoint(due.plan.party_ids):
+            yield due
+        else:
+            terms = load_season_terms(session, today, due.plan.year)
+            plan = plan_enrolments(session, terms, set(due.plan.party_ids) - left_out_ids, with_household=False)
+            yield from price_expected_dues(session, today, plan.by_party.values())

@@ -1,0 +1,99 @@
+"""Enrol members because they pay, whether the payment is typed, reassigned or read on a bank statement."""
+
+from collections.abc import Collection, Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import select
+
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_today
+from secretariat.features.dues.models import Enrolment
+from secretariat.features.dues.queries.expected_dues import (
+    decode_expected_id,
+    load_expected_charges,
+    load_payment_season,
+)
+from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.rules import Charge, split_payment
+from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
+from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
+from secretariat.features.finance.models import Split
+from secretariat.features.finance.queries.allocations import original_payment_id, select_splits
+from secretariat.features.finance.rules import ZERO
+
+
+class PayerEnrolment:
+    """Enrol the payers of one action. Call :meth:`link_payments` once their payments are saved."""
+
+    def __init__(self, unit: WriteUnit, paid_on: date) -> None:
+        self._unit = unit
+        self._paid_on = paid_on
+        self._today = load_today(unit)
+        self._enrolments: list[Enrolment] = []
+
+    def enrol(
+        self,
+        party_ids: Collection[int],
+        year: int | None,
+        *,
+        with_household: bool = True,
+        paid_amounts: Mapping[int, Decimal] | None = None,
+    ) -> None:
+        """Enrol those who are not enrolled yet. Raises ``UserError`` for a season that is closed or too far ahead."""
+        session = self._unit.session
+        terms = load_season_terms(session, self._today, year, self._paid_on)
+        check_can_enrol(session, terms)
+        plan = enrol(
+            self._unit, terms, party_ids, with_household=with_household, is_from_payment=True, paid_amounts=paid_amounts
+        )
+        query = select(Enrolment).where(Enrolment.year == terms.year, Enrolment.party_id.in_(plan.by_party))
+        self._enrolments += session.scalars(query)
+
+    def create_dues(self, parts: Mapping[int, Decimal]) -> dict[int, Decimal]:
+        """Enrol for the expected dues among amounts by id, and return the amounts by real id."""
+        real_parts: dict[int, Decimal] = {}
+        for charge_id, part in parts.items():
+            if part > 0:
+                due_id = self._create_due(charge_id) if charge_id < 0 else charge_id
+                real_parts[due_id] = real_parts.get(due_id, ZERO) + part
+        return real_parts
+
+    def choose_dues(
+        self, party_id: int, amount: Decimal, debts: Sequence[Charge], year: int | None, *, with_next: bool = False
+    ) -> list[int]:
+        """Return the ids of what an amount pays first, and enrol the member if that is a season to renew.
+
+        That is the season's due, unless the amount is exactly that of a place, of a sale or, without ``year``, of
+        another due among her open ``debts``. Raises ``UserError`` if ``year`` cannot be paid.
+        """
+        session = self._unit.session
+        season = load_payment_season(session, self._today, year)
+        expected = load_expected_charges(session, season, [party_id], with_next=with_next).get(party_id, ())
+        dues = season.select_dues([*debts, *expected])
+        if not dues and not season.is_running:
+            check_can_enrol(session, load_season_terms(session, self._today, year))
+        if year is None:
+            dues = [due for due in dues if self._paid_on >= due.starts_on - EARLY_PAYMENT]
+        rivals = [debt for debt in debts if year is None or not debt.is_due]
+        exact = [debt for debt in (*dues, *rivals) if debt.balance == amount]
+        return list(self.create_dues(split_payment(amount, exact[:1] or dues).parts))
+
+    def link_payments(self, payment_ids: Collection[int]) -> list[int]:
+        """Note on each new enrolment which payment made it, and return the ids of those that needed none."""
+        if not self._enrolments:
+            return []
+        query = select_splits(Split.receivable_id, original_payment_id()).where(original_payment_id().in_(payment_ids))
+        by_due = dict(self._unit.session.execute(query.order_by(Split.id.desc())).all())
+        for enrolment in self._enrolments:
+            enrolment.payment_id = by_due.get(enrolment.due_id or 0)
+            enrolment.is_from_payment = enrolment.payment_id is not None
+        return [enrolment.id for enrolment in self._enrolments if not enrolment.is_from_payment]
+
+    def _create_due(self, charge_id: int) -> int:
+        party_id, year = decode_expected_id(charge_id)
+        query = select(Enrolment.due_id).filter_by(party_id=party_id, year=year)
+        if self._unit.session.scalar(query) is None:
+            self.enrol([party_id], year)
+        # If she can no longer be enrolled, the unknown id has the allocation refused.
+        return self._unit.session.scalar(query) or charge_id
