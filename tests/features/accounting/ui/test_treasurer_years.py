@@ -455,16 +455,12 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
 
 
 def estive_comes_back(she: Treasurer) -> None:
-    """Readmit Estive, call its 2027 dues and check the outstanding amounts."""
+    """Readmit Estive, which enrols it for 2027 since that year is called, and check the outstanding amounts."""
     she.advance_to(2027, 4, 1)
     she.click("Anciens", she.members())
     she.member_menu("Estive", "Réadmettre")
     she.press("Ctrl+Return")
     she.click("Tous", she.members())
-    she.home()
-    she.click("Demander")  # for 2027, although she last looked at 2026
-    assert call(she).startswith("640 · 1 cotisation à demander")
-    assert she.notice() == "Cotisation 2027 demandée à un adhérent supplémentaire"
     she.assert_screens(
         home=[
             "Cotisations 2027 · 14 % · 620 reçus sur 4320 · 3060 en retard",
