@@ -26,6 +26,10 @@ jobs:
         run: test "$GITHUB_REF_NAME" = "v$(python -c 'import secretariat; print(secretariat.__version__)')"
       - name: Libraries of Qt
         run: sudo apt-get update && sudo apt-get install -y libegl1 libgl1 libxkbcommon0 libdbus-1-3 libfontconfig1
+      - name: Tests of locks, backups and damaged files, which depend most on the system
+        run: python -m pytest -n 2 --all -m "not postgresql" tests/application
+        env:
+          QT_QPA_PLATFORM: offscreen
       - name: Tests
         run: python run.py test
       - name: Guide
@@ -65,9 +69,13 @@ jobs:
           Add-Content $env:GITHUB_PATH "$PWD\build\python"
           Add-Content $env:GITHUB_ENV "VERSION=$(python -c 'import secretariat; print(secretariat.__version__)')"
           choco install nsis --yes --no-progress
+      - name: Tests of locks, backups and damaged files, which depend most on the system
+        run: python -m pytest -n 2 --all -m "not postgresql" tests/application
+        env:
+          QT_QPA_PLATFORM: offscreen
       - name: Tests
         run: >-
-          python -m pytest -n 2 -m "not postgresql" tests/core tests/pdf tests/formats tests/application tests/features
+          python -m pytest -n 2 -m "not postgresql" tests/core tests/pdf tests/formats tests/features
           tests/ui/test_window.py tests/whole/test_selftest.py
         env:
           QT_QPA_PLATFORM: offscreen

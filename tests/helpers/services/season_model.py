@@ -1,0 +1,117 @@
+"""Model a club's seasons independently of the program, for comparison. Households are couples of the same surname."""
+
+from copy import deepcopy
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+FAMILY = "Famille"
+PIANO = "Piano"
+FIRST_PRICES = {"Adulte": 60, "Enfant": 40, FAMILY: 100, PIANO: 150}
+SPOUSES = {
+    "Alice Aubert": "Bruno Aubert",
+    "Bruno Aubert": "Alice Aubert",
+    "Carla Costa": "Denis Costa",
+    "Denis Costa": "Carla Costa",
+}
+
+
+@dataclass(frozen=True)
+class Choices:
+    rate: str
+    has_piano: bool = False
+    percent: int = 0
+
+
+@dataclass
+class Bill:
+    year: int
+    members: dict[str, Choices]  # the holder first
+    paid: int = 0
+    payers: frozenset[str] = frozenset()
+
+
+@dataclass
+class SeasonModel:
+    year: int = 2026
+    prices: dict[int, dict[str, int]] = field(default_factory=lambda: {2026: FIRST_PRICES})
+    records: dict[str, Choices] = field(default_factory=dict)
+    living_together: set[str] = field(default_factory=set)
+    bills: list[Bill] = field(default_factory=list)
+
+    def get_prices(self, year: int) -> dict[str, int]:
+        return self.prices[max(first for first in self.prices if first <= year)]
+
+    def price(self, bill: Bill) -> int:
+        """Return a bill's amount in euros; the tests' prices and discounts give no cents."""
+        prices = self.get_prices(bill.year)
+        holder = next(iter(bill.members.values()))
+        hundredths = prices[holder.rate] * (100 - holder.percent)
+        hundredths += sum(prices[PIANO] * (100 - own.percent) for own in bill.members.values() if own.has_piano)
+        return hundredths // 100
+
+    def find_bill(self, name: str, year: int) -> Bill | None:
+        return next((bill for bill in self.bills if bill.year == year and name in bill.members), None)
+
+    def sum_season(self, year: int) -> tuple[int, int]:
+        """Return what was (asked, received) for a season."""
+        bills = [bill for bill in self.bills if bill.year == year]
+        return sum(map(self.price, bills)), sum(bill.paid for bill in bills)
+
+    def enrol(self, name: str, year: int) -> Bill:
+        """Enrol a member if she is not yet, with a spouse who shares her rate, and return her bill."""
+        if bill := self.find_bill(name, year):
+            return bill
+        spouse = SPOUSES[name]
+        names = {name}
+        if name in self.living_together and self.records[name].rate == FAMILY:
+            shared = self.find_bill(spouse, year)
+            if shared and shared.members[spouse].rate == FAMILY:
+                shared.members[name] = self.records[name]
+                return shared
+            if not shared and self.records[spouse].rate == FAMILY:
+                names.add(spouse)
+        self.bills.append(Bill(year, {one: record for one, record in self.records.items() if one in names}))
+        return self.bills[-1]
+
+    def change(self, name: str, *, agrees: bool, **values: Any) -> list[bool]:
+        """Change a record, or follow a change of household without ``values``. Return the answers to the questions.
+
+        The model has no credit, so it never agrees to ask less than was paid.
+        """
+        self.records[name] = replace(self.records[name], **values)
+        answers = []
+        for year in (self.year, self.year + 1):
+            own = self.find_bill(name, year)
+            if own is None:
+                continue
+            before = [bill for bill in self.bills if bill.year == year and {name, SPOUSES[name]} & bill.members.keys()]
+            after = deepcopy(before)
+            choices = replace(own.members[name], **values)
+            after[before.index(own)].members[name] = choices
+            if not values or choices.rate != own.members[name].rate:
+                self._regroup(after, is_together=name in self.living_together)
+            pairs = list(zip(before, after, strict=False))
+            is_altered = any(old.paid and (not new.members or self.price(new) != self.price(old)) for old, new in pairs)
+            if is_altered or (own.paid and len(after) > len(before)):
+                answers.append(agrees and all(bill.paid <= self.price(bill) for bill in after if bill.members))
+                if not answers[-1]:
+                    continue
+            for old, new in pairs:
+                self.bills[self.bills.index(old)] = new
+            self.bills = [bill for bill in (*self.bills, *after[len(before) :]) if bill.members]
+        return answers
+
+    @staticmethod
+    def _regroup(bills: list[Bill], *, is_together: bool) -> None:
+        """Join a couple's bills, which empties one of them, or split theirs, which adds one."""
+        shares = is_together and all(own.rate == FAMILY for bill in bills for own in bill.members.values())
+        if shares and len(bills) == 2:
+            kept, other = sorted(bills, key=lambda bill: not bill.paid)
+            kept.members |= other.members
+            kept.paid += other.paid
+            kept.payers |= other.payers
+            other.members = {}
+        elif not shares and len(bills[0].members) == 2:
+            bill = bills[0]
+            keeper = max(bill.members, key=lambda name: (bill.members[name].rate == FAMILY, name in bill.payers))
+            bills.append(Bill(bill.year, {SPOUSES[keeper]: bill.members.pop(SPOUSES[keeper])}))
