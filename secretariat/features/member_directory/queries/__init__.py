@@ -78,7 +78,7 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
     discounts = load_current_discounts(session, on)
     dues_statuses = load_dues_statuses(session, on)
     households, guardians = load_household_names(session), load_guardian_names(session, on)
-    shared_dues = _load_shared_dues(session, on) if households else {}
+    shared_dues = _load_shared_dues(session, on)  # a paid due outlives its household
     folded = cache(normalize)
     town = cache(lambda city: town_key(normalize(city)))
     status = cache(compute_member_status)
