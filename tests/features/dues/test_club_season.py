@@ -6,7 +6,6 @@ from decimal import Decimal
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.rules import DuesStatus
@@ -14,7 +13,6 @@ from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.meetings.commands import CompleteSender, SaveMeeting
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
-from secretariat.features.member_directory.ui.list_totals_text import format_member_totals
 from secretariat.features.members.commands import ChangeState, NewGuardian
 from secretariat.features.members.rules import State
 from tests.helpers.club import create_club
@@ -89,7 +87,7 @@ def test_letters_and_totals_name_a_household_once(app: Application) -> None:
     michel, annie = (add_person(app, name, category_id=rates["Couple"]) for name in ("Michel Duval", "Annie Duval"))
     app.members.group_into_household([michel, annie])
     dues = "la cotisation 2026-2027 de Michel Duval et Annie Duval"
-    assert "65,00" in format_member_totals(app.overview.rows(), "EUR", MemberKind.PERSONS)[0]
+    assert app.overview.totals_calculator()(frozenset((michel, annie))).owed == 65
     for letters in (app.dues_letters.prepare_reminders([annie]), app.dues_letters.prepare_calls(2026)):
         assert [(row.party_id, row.exclusion_reason) for row in letters.addressees] == [(michel, None)]
         assert all(dues in text for text in read_letter_texts(letters, michel))

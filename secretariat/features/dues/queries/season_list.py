@@ -32,7 +32,7 @@ from secretariat.features.dues.queries.rates import (
 from secretariat.features.dues.queries.season_prices import PlannedDue, SeasonPrices, SeasonTerms, load_season_terms
 from secretariat.features.dues.queries.seasons import load_season_draft
 from secretariat.features.dues.rows import DueRow, DuesTotal
-from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow, SeasonTotals
+from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow, SeasonTotals, SeasonTotalsCalculator
 from secretariat.features.dues.rules.season_change import is_ending
 from secretariat.features.finance.queries.allocations import (
     load_credits,
@@ -68,6 +68,28 @@ class _SeasonMoney:
             advances=compute_campaign_figures(self.next_dues).collected.amount,
             credit=sum(self.credits.values(), ZERO),
         )
+
+    def compute_totals_of(self, party_ids: frozenset[int] | None) -> SeasonTotals:
+        """Total some members' amounts, or all. A household's count once, whichever of its members are chosen."""
+        if party_ids is None:
+            return self.compute_totals()
+
+        def is_chosen(due: DueRow | PlannedDue) -> bool:
+            return not party_ids.isdisjoint(due.party_ids)
+
+        return replace(
+            self,
+            dues=tuple(filter(is_chosen, self.dues)),
+            earlier_dues=tuple(filter(is_chosen, self.earlier_dues)),
+            next_dues=tuple(filter(is_chosen, self.next_dues)),
+            renewals={party_id: due for party_id, due in self.renewals.items() if is_chosen(due)},
+            credits={party_id: amount for party_id, amount in self.credits.items() if party_id in party_ids},
+        ).compute_totals()
+
+
+def load_totals_calculator(session: Session, on: date) -> SeasonTotalsCalculator:
+    """Load the season that runs on a date, for a list whose totals follow its filters."""
+    return _load_money(session, load_period(session, on).year, on).compute_totals_of
 
 
 def load_season_totals(session: Session, year: int | None, on: date) -> SeasonTotals:

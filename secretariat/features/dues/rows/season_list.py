@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -139,3 +139,7 @@ class SeasonTotals:
     @property
     def owed(self) -> Decimal:
         return self.figures.late.amount + self.figures.to_come.amount
+
+
+SeasonTotalsCalculator = Callable[[frozenset[int] | None], SeasonTotals]
+"""Total a loaded season for the members with these party ids, or for all, without reading the database again."""

@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING, TypeVar
 
 from secretariat.core.progress import Progress
 from secretariat.features.association.base_service import BaseService
+from secretariat.features.dues.queries.season_list import load_totals_calculator
+from secretariat.features.dues.rows.season_list import SeasonTotalsCalculator
 from secretariat.features.member_directory import queries
 from secretariat.features.member_directory.queries import member_record as member_inspector_data
 from secretariat.features.member_directory.queries.member_change_history import describe_party_changes
@@ -49,6 +51,11 @@ class MemberOverviewService(BaseService):
         """Return the key figures: active members, the jobs that they represent, and départements."""
         with self._store.read() as unit:
             return queries.load_member_counts(unit.session, on or self._today(unit))
+
+    def totals_calculator(self) -> SeasonTotalsCalculator:
+        """Load the running season, to total it for the listed members."""
+        with self._store.read() as unit:
+            return load_totals_calculator(unit.session, self._today(unit))
 
     def export_members(
         self,

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Sequence
-from decimal import Decimal
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.member_kind import MemberKind
+from secretariat.features.dues.rows.season_list import SeasonTotals
 from secretariat.features.member_directory.member_filter_evaluation import ALL, CANDIDATES, get_member_group
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui import formatters_and_sort_keys
@@ -59,19 +58,19 @@ def format_print_summary(rows: Sequence[MemberRow], member_kind: MemberKind = Me
 
 
 def format_member_totals(
-    rows: Sequence[MemberRow], currency: str, member_kind: MemberKind = MemberKind.BOTH, *, with_dues: bool = True
+    rows: Sequence[MemberRow], totals: SeasonTotals | None, member_kind: MemberKind
 ) -> tuple[str, ...]:
-    """Return texts for the total jobs, dues called and amount owed of the rows; for persons, only the last."""
+    """Return texts for the jobs of the rows and for the season's totals, with earlier debts and renewals apart."""
     parts = [_format_job_total(rows)] if member_kind.has_organisations else []
-    if with_dues:
-        called = sum((row.called for row in rows), Decimal(0))
-        owed = sum((row.balance for row in rows), Decimal(0))
-        for due, member_count in Counter(due for row in rows for due in row.shared_dues).items():
-            called -= due.called * (member_count - 1)  # a household owes its dues once
-            owed -= due.balance * (member_count - 1)
-        if member_kind.has_organisations:
-            parts.append(_("{amount} requested", amount=locale_formatting.format_money(called, currency)))
-        if owed:
-            message = N_("{amount} owed in total") if any(row.owes_other_years for row in rows) else N_("{amount} owed")
-            parts.append(_(message, amount=locale_formatting.format_money(owed, currency)))
+    if totals is None:
+        return tuple(parts)
+    amounts = (
+        (N_("{amount} requested"), totals.asked if member_kind.has_organisations else None),
+        (N_("{amount} owed"), totals.owed),
+        (N_("{amount} of earlier debts"), totals.earlier),
+        (N_("{amount} to renew"), totals.expected.amount),
+    )
+    for message, amount in amounts:
+        if amount:
+            parts.append(_(message, amount=locale_formatting.format_money(amount, totals.currency)))
     return tuple(parts)

@@ -22,6 +22,7 @@ from secretariat.core.routes import (
     SavedListRoute,
     UndatedMembersRoute,
 )
+from secretariat.features.dues.rows.season_list import SeasonTotalsCalculator
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.member_directory.member_filter_evaluation import ALL, CANDIDATES, FORMER, get_member_group
@@ -79,6 +80,16 @@ class MemberFooterController(QObject):
         self.page = page
         self.saved_at = ""
         self._last_request_id = 0  # only the result of the latest count is shown
+        self._calculate: SeasonTotalsCalculator | None = None
+        self._live_totals = LiveQuery(page, page.context)
+
+    def load_totals(self) -> None:
+        """Load the running season's amounts, in a query of their own so that a long list does not wait for them."""
+        self._live_totals.set_query(lambda app: app.overview.totals_calculator(), self._on_totals_loaded)
+
+    def _on_totals_loaded(self, calculate: SeasonTotalsCalculator) -> None:
+        self._calculate = calculate
+        self.update_counts()
 
     def update_counts(self) -> None:
         """Recount the members for the chips and the footer, in the background for a long list."""
@@ -88,14 +99,19 @@ class MemberFooterController(QObject):
             page.view.shown_rows(),
             page.model.matching_rows(ignoring="state"),
         )
-        currency, with_dues, is_compact = page.setting.currency, not page.editing.is_open, page.page_layout.is_compact
+        calculate = None if page.editing.is_open else self._calculate
+        is_compact = page.page_layout.is_compact
+        is_filtered = page.filtering.is_archived or bool(page.filtering.collect_active_criteria())
         kind = page.setting.member_kind
         saved_at = "" if is_compact else self.saved_at
         self._last_request_id += 1
         request_id = self._last_request_id
 
         def count(_progress: Progress | None = None) -> tuple[dict[str, int], tuple[str, ...]]:
-            total_texts = () if is_compact else format_member_totals(visible_rows, currency, kind, with_dues=with_dues)
+            # Unfiltered, the totals are those of the other screens, which include what former members still owe.
+            party_ids = frozenset(row.id for row in visible_rows) if is_filtered else None
+            totals = calculate(party_ids) if calculate else None
+            total_texts = () if is_compact else format_member_totals(visible_rows, totals, kind)
             return count_states(matching_rows), (format_visible_member_count(rows, visible_rows), *total_texts)
 
         def show_counts(result: tuple[dict[str, int], tuple[str, ...]]) -> None:
@@ -116,9 +132,9 @@ class MemberFooterController(QObject):
         )
         page.foot.set_selected(count, text)
         if count > 1:
-            totals_text = " · ".join(
-                format_member_totals(page.view.selected_rows(), page.setting.currency, page.setting.member_kind)
-            )
+            rows = page.view.selected_rows()
+            totals = self._calculate(frozenset(row.id for row in rows)) if self._calculate else None
+            totals_text = " · ".join(format_member_totals(rows, totals, page.setting.member_kind))
             page.bulk.count.setToolTip(totals_text)
             page.bulk.count.setAccessibleDescription(totals_text)
 
@@ -419,6 +435,7 @@ class MembersPage(BaseMembersPage):
 
     def load_members(self) -> None:
         self.live.set_query(partial(load_members_page, archived=self.filtering.is_archived), self._on_members_loaded)
+        self.footer_controller.load_totals()
 
     def _on_members_loaded(self, data: MembersPageData) -> None:
         first = not self._is_loaded

@@ -16,7 +16,6 @@ from secretariat.core.routes import MembersRoute, PaymentsRoute, Route
 from secretariat.features.dues.commands import CallDues, CancelPayment, RecordPayment
 from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.finance.rules import PaymentMethod
-from secretariat.features.member_directory.ui.list_totals_text import format_member_totals
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.screens import get_app
@@ -44,15 +43,18 @@ def test_the_list_of_members_stays_with_its_year_when_the_next_is_called(
     app, page = get_app(opened), page_of(opened, hands, MembersRoute())
     (column,) = (column for column in page.model.columns if column.key == "dues")
 
+    def read_footer() -> str:
+        return page.footer.left.toolTip() or page.footer.left.text()
+
     def read_list() -> object:
-        return [(row.status, column.text(row)) for row in page.model.rows], format_member_totals(page.model.rows, "EUR")
+        return [(row.status, column.text(row)) for row in page.model.rows], read_footer()
 
     before, called = read_list(), app.dues.campaign_detail().figures.called.amount
     app.dues.call_dues(copy_fields(CallDues, app.dues.campaign_draft(), called_on=app.today))
     hands.wait(200)
     assert app.dues.campaign_detail().rows[0].year == app.today.year + 1
     assert (column.title(), read_list()) == (f"Cotisation {app.today.year}", before)
-    assert f"{format_money(called, 'EUR')} demandés" in format_member_totals(page.model.rows, "EUR")
+    assert f"{format_money(called, 'EUR')} demandés" in read_footer()
 
 
 def test_the_reference_of_a_payment_is_found_listed_and_shown(opened: MainWindow, hands: SimulatedUser) -> None:

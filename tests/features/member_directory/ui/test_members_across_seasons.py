@@ -12,8 +12,8 @@ from secretariat.core.questions import ActionQuestion
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.member_directory.member_filter_evaluation import NOT_RENEWED
 from secretariat.features.member_directory.ui.page import MembersPage
-from secretariat.features.members.commands import AddMember
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.commands import AddMember, BulkChange
+from secretariat.features.members.rules import PartyKind, State
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import UiContext
 from secretariat.ui.theme import Theme
@@ -156,3 +156,13 @@ def test_ticked_members_are_enrolled_again_with_their_household(club: Club) -> N
     club.submit_dialog()
     assert [row.name for row in club.page.model.rows if row.is_to_renew] == ["Paul", "Zoé"]
     assert club.read_statuses()["Annie"] == "Le foyer doit 65,00 €"
+
+
+def test_the_footer_keeps_earlier_debts_and_expected_renewals_out_of_what_is_owed(club: Club) -> None:
+    club.open_in_september(2027)
+    club.app.dues.enrol([club.ids["Ava"]])
+    club.app.members.bulk_change(BulkChange(party_ids=(club.ids["Zoé"],), state=State.RESIGNED, since=club.app.today))
+    club.wait()
+    club.page.footer_controller.update_counts()
+    footer = " ".join(club.page.footer.left.text().split())
+    assert footer == "4 adhérents · 25,00 € dus · 40,00 € d’anciens impayés · 65,00 € à renouveler"

@@ -22,7 +22,6 @@ from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.bulk_edit_dialogs import BulkEditDialog
 from secretariat.features.member_directory.ui.edit_conflict_dialog import MemberConflictDialog
-from secretariat.features.member_directory.ui.list_totals_text import format_member_totals
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.members.commands import AddMember, BulkChange, NewAddress, NewGuardian, SaveCustomField
 from secretariat.features.members.routes import ActivityMembersRoute
@@ -206,8 +205,10 @@ def test_the_footer_counts_the_dues_of_a_household_once(club: MembersPage) -> No
     club.app.members.group_into_household(ids)
     club.app.members.bulk_change(BulkChange(party_ids=ids, category_id=couple.id))
     wait(club)
-    assert format_member_totals(club.model.rows, "EUR", club.setting.member_kind)[0].startswith("145,00")
-    assert format_member_totals([find_row(club, "Michel")], "EUR", club.setting.member_kind)[0].startswith("65,00")
+    for search, owed in (("", "145,00"), ("duval", "65,00"), ("michel", "65,00")):
+        club.toolbar.search.setText(search)
+        club.footer_controller.update_counts()
+        assert club.footer.left.text().split(" · ")[1].startswith(owed)
 
 
 def test_the_export_names_household_and_guardian_and_has_no_company_column(club: MembersPage, tmp_path: Path) -> None:
