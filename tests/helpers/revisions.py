@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import shutil
+import sqlite3
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from secretariat.application.facade import Application
 from secretariat.db.migrate import get_migrations_folder
 from secretariat.db.store import Store
 
@@ -50,3 +53,16 @@ def close_old_store(store: Store) -> None:
 def _alter_journal(store: Store, change: str) -> None:
     with store.engine.execution_options(secretariat_write=True).begin() as connection:
         connection.exec_driver_sql(f"ALTER TABLE journal_entry {change}")
+
+
+def copy_rows(app: Application, old_file: Path) -> None:
+    """Copy the members and the money into an older file, as far as it has their columns."""
+    members = ("association", "category", "party", "membership", "scale", "scale_line", "campaign")
+    money = ("bank_account", "finance_category", "due", "payment", "split", "books_lock")
+    with closing(sqlite3.connect(old_file)) as old, old, app.store.engine.connect() as current:
+        for table in (*members, *money):
+            old.execute(f"DELETE FROM {table}")
+            columns = [column[1] for column in old.execute(f"PRAGMA table_info({table})")]
+            marks = ", ".join("?" * len(columns))
+            for row in current.exec_driver_sql(f"SELECT * FROM {table}").mappings():
+                old.execute(f"INSERT INTO {table} VALUES ({marks})", [row.get(name) for name in columns])

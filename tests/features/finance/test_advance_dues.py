@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import sqlite3
-from contextlib import closing
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -22,7 +20,7 @@ from secretariat.features.finance.rows import ReceivableFilter, TransactionFilte
 from secretariat.features.finance.rules import AccountingBasis, AdjustmentKind, PaymentReversal
 from tests.helpers.backdating import on_day
 from tests.helpers.club_year import settle_debt
-from tests.helpers.revisions import create_at_revision
+from tests.helpers.revisions import copy_rows, create_at_revision
 from tests.helpers.services.dues_sample import build_dues_call, prepare, save_scale
 
 CASH = AccountingBasis.CASH
@@ -133,16 +131,3 @@ def test_upgrading_leaves_a_locked_advance_alone_and_announces_another(
     assert [upgraded.finance.report(year).income for year in (2026, 2027)] == incomes
     assert ["300,00" in note for note in upgraded.finance.conversion_notes()] == [True] * note_count
     upgraded.close_without_backup()
-
-
-def copy_rows(app: Application, old_file: Path) -> None:
-    """Copy the members and the money into an older file, as far as it has their columns."""
-    members = ("association", "category", "party", "membership", "scale", "campaign")
-    money = ("bank_account", "finance_category", "due", "payment", "split", "books_lock")
-    with closing(sqlite3.connect(old_file)) as old, old, app.store.engine.connect() as current:
-        for table in (*members, *money):
-            old.execute(f"DELETE FROM {table}")
-            columns = [column[1] for column in old.execute(f"PRAGMA table_info({table})")]
-            marks = ", ".join("?" * len(columns))
-            for row in current.exec_driver_sql(f"SELECT * FROM {table}").mappings():
-                old.execute(f"INSERT INTO {table} VALUES ({marks})", [row.get(name) for name in columns])

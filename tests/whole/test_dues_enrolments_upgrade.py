@@ -1,0 +1,45 @@
+"""A club's file from before enrolments keeps its amounts, and its June cheques find their season."""
+
+import sqlite3
+from contextlib import closing
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from secretariat.application.facade import Application
+from secretariat.core.clock import FixedClock
+from secretariat.db.store import Store
+from secretariat.features.dues.commands import CancelDue, RecordPayment
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.revisions import copy_rows, create_at_revision
+
+pytestmark = pytest.mark.slow
+
+
+def test_upgrading_enrols_every_member_and_changes_no_due(
+    app: Application, clock: FixedClock, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    rates = create_club(app)
+    michel = add_person(app, "Michel Duval", category_id=rates["Couple"])
+    annie = add_person(app, "Annie Duval", category_id=rates["Couple"], housemate_id=michel)
+    add_person(app, "Paul Fabre", category_id=rates["Gratuit"])
+    (cancelled,) = app.dues.member_dues(add_person(app, "Luc Morel"))
+    app.dues.cancel_due(CancelDue(id=cancelled.id, version=cancelled.version, reason="Malade"))
+    anne = add_person(app, "Anne Roy")
+    app.dues.record_payment(RecordPayment(party_id=anne, paid_on=app.today, amount=Decimal(80), keep_credit=True))
+    old_file = tmp_path / "old.secretariat"
+    with monkeypatch.context() as patch:
+        create_at_revision("0041", old_file, tmp_path, patch)
+    copy_rows(app, old_file)
+    with closing(sqlite3.connect(old_file)) as old, old:
+        cover = (app.dues.member_dues(annie)[0].id, annie)
+        old.execute("INSERT INTO due_cover (version, due_id, party_id) VALUES (1, ?, ?)", cover)
+
+    upgraded = Application(Store.open(old_file, clock=clock))
+    assert upgraded.dues.season_list().rows == app.dues.season_list().rows
+    assert upgraded.dues.season_totals().expected.count == 0
+    upgraded.dues.enrol([anne], 2027)
+    assert [(due.year, due.paid) for due in upgraded.dues.member_dues(anne)] == [(2027, 40), (2026, 40)]
+    upgraded.close_without_backup()
