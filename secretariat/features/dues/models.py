@@ -132,7 +132,7 @@ class Enrolment(Record):
     __extra__ = (UniqueConstraint("party_id", "year"),)
 
     party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=MERGED_BY_OWN_RULE)
-    year: Mapped[int]
+    year: Mapped[int] = mapped_column(index=True)
     category_id: Mapped[int] = mapped_column(ForeignKey("category.id"))
     due_id: Mapped[int | None] = mapped_column(ForeignKey("due.id"), index=True)
     discount_percent: Mapped[int | None] = mapped_column(default=None)

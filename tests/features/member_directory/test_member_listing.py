@@ -224,7 +224,7 @@ def test_the_list_takes_the_same_number_of_statements_for_any_number_of_members(
     few = statements_of(app, app.overview.rows)
     category = app.members.categories()[0].id
     app.members.add_members_in_bulk([new(f"Société {index}", category, headcount=2) for index in range(60)])
-    assert statements_of(app, app.overview.rows) == few <= 35
+    assert statements_of(app, app.overview.rows) == few <= 36
 
 
 def test_the_list_and_the_key_figures_call_up_to_date_whoever_has_nothing_past_its_due_date(

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from dataclasses import fields
 from datetime import date
+from decimal import Decimal
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.core.text_normalization import matches_search_key
+from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.members.commands import (
     AddMember,
     EditMember,
@@ -20,6 +22,7 @@ from secretariat.features.members.commands import (
     SetHeadcount,
 )
 from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import ExtraField
 
 
@@ -87,6 +90,7 @@ def test_notes_and_contacts_are_found_by_the_search(app: Application, member: in
 def test_the_history_names_every_field_that_was_changed(app: Application, member: int) -> None:
     """MEMBERS-08: each field of the record, found in the request that changes them."""
     group = app.members.add_member(AddMember(name="Groupe Azur", category_id=app.members.categories()[0].id))
+    app.dues.save_activities([PricedActivity(name="Veille", amount=Decimal(100))])
     values = {
         "founded_on": date(1998, 5, 4),
         "born_on": date(1970, 1, 2),
@@ -112,6 +116,8 @@ def test_the_history_names_every_field_that_was_changed(app: Application, member
         "number": "0099",
         "country": "BE",
         "website": "exemple.fr",
+        "activity_ids": (app.dues.activities()[0].activity_id,),
+        "discount": Discount(percent=10),
     }
     silent = []
     for field in fields(EditMember):

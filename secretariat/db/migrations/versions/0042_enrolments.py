@@ -125,6 +125,7 @@ def _create_tables() -> None:
         sa.Column("amount", sa.BigInteger(), nullable=False),
     )
     op.create_index("ix_member_activity_activity_id", "member_activity", ["activity_id"])
+    op.create_index("ix_enrolment_year", "enrolment", ["year"])
     op.create_index("ix_enrolment_due_id", "enrolment", ["due_id"])
     op.create_index("ix_enrolment_payment_id", "enrolment", ["payment_id"])
     op.create_index("ix_enrolment_activity_activity_id", "enrolment_activity", ["activity_id"])

@@ -15,7 +15,7 @@ from secretariat.core.text_normalization import name_key_from_normalized, normal
 from secretariat.db.statement_cache import alias, cache_statement
 from secretariat.features.dues.models import Campaign, Due, Instalment
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
-from secretariat.features.dues.queries.household_dues import has_household_dues, is_due_of, load_covered_members
+from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
 from secretariat.features.dues.rows import DueChange, DueRow
 from secretariat.features.dues.rules import DuesOrigin, DuesStatus, compute_single_due_status
 from secretariat.features.dues.rules.expected_payments import (
@@ -134,7 +134,7 @@ def load_due_rows(
             has_membership,
             invoiced,
             Due.origin,
-            has_household_dues(),
+            is_shared_due(),
             exists().where(Instalment.due_id == Due.id),
             ledger.is_changed,
         )
@@ -148,7 +148,7 @@ def load_due_rows(
     records = session.execute(query).all()
     changes = _load_adjustments(session, on, conditions) if any(row[-1] for row in records) else {}
     instalments = load_instalment_plans(session, on, *conditions) if any(row[-2] for row in records) else {}
-    covered = load_covered_members(session, *conditions) if records and records[0][-3] else {}
+    covered = load_covered_members(session, *conditions) if any(row[-3] for row in records) else {}
     cached_normalize = cache(normalize)
     rows: list[DueRow] = []
     for (
@@ -185,7 +185,7 @@ def load_due_rows(
         is_member,
         invoice,
         origin,
-        _has_households,
+        _is_shared,
         _has_instalments,
         _is_changed,
     ) in records:

@@ -16,7 +16,7 @@ from secretariat.features.dues.models import Campaign, Due, Enrolment, Instalmen
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.features.dues.queries.enrolment_plan import load_renewals
 from secretariat.features.dues.queries.enrolments import load_later_joiner_ids
-from secretariat.features.dues.queries.household_dues import has_household_dues, is_due_of, load_covered_members
+from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rules import Charge, DuesOrigin, DuesStatus, DuesStatusResult, compute_dues_status
 from secretariat.features.dues.rules.expected_payments import find_next_due_date, get_last_day_to_pay
@@ -101,9 +101,9 @@ def _load_relevant_dues(session: Session, on: date, party_ids: Collection[int] |
     rows = session.execute(query).all()
     instalments = load_instalment_plans(session, on) if rows and rows[0][-1] else {}
     of_parties = () if party_ids is None else (is_due_of(party_ids),)
-    covered = load_covered_members(session, *of_parties) if rows and rows[0][-2] else {}
+    covered = load_covered_members(session, *of_parties) if any(row[-2] for row in rows) else {}
     dues: dict[int, tuple[Any, ...]] = {}
-    for party_id, due_id, *values, origin, _has_households, _has_plans in rows:
+    for party_id, due_id, *values, origin, _is_shared, _has_plans in rows:
         values[3] = get_last_day_to_pay(values[3], origin)
         if due_id in instalments:
             _year, amount, _called_on, due_on, _starts_on, _ends_on, paid, _label = values
@@ -177,7 +177,7 @@ def _select_relevant_dues(on: date, *conditions: ColumnElement[bool]) -> Select[
             ledger.paid,
             Campaign.label,
             Due.origin,
-            has_household_dues(),
+            is_shared_due(),
             exists(select(Instalment.id)),
         )
         .where(

@@ -20,7 +20,7 @@ from secretariat.features.finance.rules import ZERO, AdjustmentKind, PaymentReve
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.members.models import Headcount, HouseholdMember, Membership, Party
-from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.queries import select_absorbed_ids
 from secretariat.features.members.rules import State
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
 
@@ -105,8 +105,11 @@ def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -
 
     ``conditions`` filter each party and its latest membership. Ages and headcounts are those of the date ``on``.
     """
+    # Unlike ``select_current_memberships``, this does not read every membership to load one payer.
+    later = alias(Membership, "later")
+    is_latest = ~exists().where(later.party_id == Membership.party_id, later.id > Membership.id)
     query = (
-        select_current_memberships(
+        select(
             Party.id,
             Membership.id,
             Membership.category_id,
@@ -121,7 +124,7 @@ def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -
         .select_from(Membership)
         .join(Party, Party.id == Membership.party_id)
         .outerjoin(HouseholdMember, HouseholdMember.party_id == Party.id)
-        .where(*conditions)
+        .where(is_latest, Party.id.not_in(select_absorbed_ids()), *conditions)
         .order_by(Party.sort_key, Membership.id)
     )
     members = []

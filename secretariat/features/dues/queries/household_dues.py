@@ -28,9 +28,9 @@ def select_covered() -> Select[Any, int]:
     return query.where(Enrolment.party_id != due.party_id)
 
 
-def has_household_dues() -> ColumnElement[bool]:
-    """Build the SQL condition that any due covers several members, which saves a query where none does."""
-    return select_covered().correlate(None).exists()
+def is_shared_due() -> ColumnElement[bool]:
+    """Build the SQL condition that the selected due covers several members, which saves a query where none does."""
+    return exists().where(Enrolment.due_id == Due.id, Enrolment.party_id != Due.party_id).correlate_except(Enrolment)
 
 
 def load_covered_members(session: Session, *conditions: ColumnElement[bool]) -> dict[int, tuple[CoveredMember, ...]]:

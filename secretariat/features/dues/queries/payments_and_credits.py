@@ -26,7 +26,7 @@ from secretariat.features.dues.queries.expected_dues import (
     load_expected_dues,
     load_payment_season,
 )
-from secretariat.features.dues.queries.household_dues import has_household_dues, is_due_of, load_covered_members
+from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
 from secretariat.features.dues.queries.other_debts import build_charge, is_owed_by, load_other_debts
 from secretariat.features.dues.rows import OpenDue, PaymentDraft, PaymentPart, PaymentRow, RefundRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
@@ -115,15 +115,15 @@ def load_open_charges(
             Due.starts_on,
             Due.ends_on,
             ledger.paid,
-            has_household_dues(),
+            is_shared_due(),
         )
         .where(is_due_active(), or_(ledger.amount > ledger.paid, *(Due.id == due_id for due_id in settled)))
         .order_by(Due.due_on, Due.id)
     )
     charges: dict[int, list[Charge]] = {}
     rows = session.execute(query).all()
-    covered = load_covered_members(session, *conditions) if with_covered and rows and rows[0][-1] else {}
-    for party_id, id_, year, amount, called_on, due_on, starts_on, ends_on, paid, _has_households in rows:
+    covered = load_covered_members(session, *conditions) if with_covered and any(row[-1] for row in rows) else {}
+    for party_id, id_, year, amount, called_on, due_on, starts_on, ends_on, paid, _is_shared in rows:
         charge = Charge(
             id=id_,
             year=year,

@@ -94,7 +94,8 @@ def load_credits(session: Session, party_ids: Collection[int] | None = None) -> 
         select_splits(*columns, total)
         .join(Credit, Credit.id == Split.receivable_id)
         .join(payment, payment.id == Credit.payment_id)
-        .where(is_booked(), Credit.payment_id.is_not(None))
+        # SQLite answers a range from the index, whereas IS NOT NULL reads every receivable.
+        .where(is_booked(), Credit.payment_id > 0)
         .group_by(*columns)
         .having(total > 0)
         .order_by(payment.paid_on, payment.id)

@@ -282,7 +282,10 @@ class MembersService(
             if command.state is State.ACTIVE and bulk_change.has_pending_admission(unit, command.party_ids):
                 self._check_admission_decided(unit, command.decided_by)
             changed = bulk_change.apply_bulk_change(unit, command, self._today(unit))
-            unit.label(N_("{count} members changed"), count=changed)
+            if len(command.party_ids) == 1:
+                unit.label(N_("Member {name} changed"), name=unit.get(Party, command.party_ids[0]).name)
+            else:
+                unit.label(N_("{count} members changed"), count=changed)
             return changed
 
     def preview_admission(self, command: AdmitMembers) -> AdmissionSummary:
