@@ -25,7 +25,7 @@ _WIDE = (1280, 680)  # a narrower window hides the side panels
 @picture("tarifs")
 def rates(scene: Scene) -> Subject:
     scene.go_to(DuesScalesRoute())
-    return scene.crop(scene.window, height=400)
+    return scene.crop(scene.window, height=460)
 
 
 @picture("demander-cotisations")

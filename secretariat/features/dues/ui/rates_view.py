@@ -57,7 +57,7 @@ class RatesView(QWidget):
         self._year = 0
         self._is_just_saved = False
         self.title = label("", "title")
-        self.season_choice = with_accessible_name(ComboField(), _("Season"), min_width=250)
+        self.season_choice = with_accessible_name(ComboField(), _("Season"), min_width=290)
         self.season_choice.hide()
         self.new_season = button(
             _("New season…"), icon="plus", on=lambda: open_new_season_dialog(self, context), needs=Permission.MONEY

@@ -12,6 +12,7 @@ from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.dashboard import load_meeting_todos
 from secretariat.features.meetings.routes import MeetingRoute
@@ -20,7 +21,9 @@ from secretariat.features.meetings.ui.labels_and_status_pills import build_meeti
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from tests.helpers.backdating import on_day
 from tests.helpers.club import create_club
+from tests.helpers.families import add_person
 from tests.helpers.real_statutes import answer_interview
 from tests.helpers.ui.statutes_interview import open_statutes
 from tests.helpers.ui.windows import settle
@@ -147,3 +150,15 @@ def test_statutes_that_begin_after_a_meeting_are_applied_in_one_click(club: Main
     assert not page.view.later_statutes.isVisible()
     app.undo()
     assert not app.meetings.detail(page.view.detail.id).statutes.sets_quorum
+
+
+def test_those_who_have_not_renewed_are_named_before_convening(club: MainWindow) -> None:
+    app = club.context.opened
+    add_person(app, "Anne Petit")
+    assert not show_new_meeting(club, AGO, 0).view.renewal_warning.isVisible()
+    with on_day(app, app.association.period().ends_on + timedelta(days=30)):
+        page = show_new_meeting(club, AGO, 30)
+        assert "anne petit recevra la convocation" in visible_text(page)
+        page.view.departures_button.click()
+        settle(club)
+        assert isinstance(club.current_page(), DuesPage)
