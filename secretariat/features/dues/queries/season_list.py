@@ -261,7 +261,7 @@ class _RowBuilder:
             discount=discount,
             due=due,
             shared_with=_list_other_names(party_id, due, renewal),
-            renewal_year=renewal.year if renewal else None,
+            is_to_renew=renewal is not None,
             is_enrolled=enrolment is not None and not (due and due.is_cancelled),
             lacks_rate=due is None and category_id not in self.prices.lines,
             has_left=has_left,

@@ -27,7 +27,7 @@ class SeasonMemberRow:
     discount: Discount | None
     due: DueRow | None
     shared_with: tuple[str, ...]
-    renewal_year: int | None  # set if she is to renew
+    is_to_renew: bool
     is_enrolled: bool
     lacks_rate: bool
     has_left: bool
@@ -65,10 +65,6 @@ class SeasonMemberRow:
     @property
     def is_cancelled(self) -> bool:
         return self.due is not None and self.due.is_cancelled
-
-    @property
-    def is_to_renew(self) -> bool:
-        return self.renewal_year is not None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -436,10 +436,7 @@ class SeasonView(QWidget):
 
     @needs(Permission.MONEY)
     def _enrol(self, members: Sequence[SeasonMemberRow]) -> None:
-        # With rolling years, the year to renew may have begun before this season.
-        year = max(member.renewal_year or self.season.year for member in members)
-        party_ids = [member.id for member in members if member.renewal_year in (None, year)]
-        ask_and_enrol(self, self._context, party_ids, year)
+        ask_and_enrol(self, self._context, [member.id for member in members], self.season.year)
 
     @needs(Permission.COMMON)
     def record_departures(self) -> None:

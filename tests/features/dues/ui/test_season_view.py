@@ -175,7 +175,11 @@ def test_rates_page_adds_a_rate_and_refuses_to_remove_one_in_use(club: Club) -> 
     view.save_button.click()
     club.settle()
     season = club.app.dues.current_season()
-    assert (season.rates[-1].name, season.rates[-1].amount, season.prorata) == ("Soutien", 80, Prorata.MONTH)
+    assert (season.rates[-1].name, season.rates[-1].amount, season.late_joining.prorata) == (
+        "Soutien",
+        80,
+        Prorata.MONTH,
+    )
     view.editor.lines[0].remove.click()
     view.save_button.click()
     club.settle()
