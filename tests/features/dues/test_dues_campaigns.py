@@ -129,9 +129,7 @@ def test_undoing_brings_back_no_due_of_who_was_called_again_since(app: Applicati
         left = unit.session.query(Membership).filter_by(party_id=member).one()
         left.state, left.left_on = State.RESIGNED, date(2027, 1, 31)
     app.members.readmit(Readmit(party_id=member, category_id=left.category_id, joined_on=TODAY))
-    campaign = app.dues.campaign_detail().campaign
-    assert campaign is not None
-    assert app.dues.call_missing_dues(CallMissingDues(campaign_id=campaign.id, called_on=TODAY, due_on=TODAY)) == 1
+    assert [row.is_cancelled for row in app.dues.member_dues(member)] == [False, True]
     with pytest.raises(UserError, match="a déjà une autre cotisation"):
         app.undo_log.undo(cancelling)
 
@@ -376,9 +374,7 @@ def test_the_reads_take_a_fixed_number_of_statements(app: Application) -> None:
     few, count = count, 0
     for number in range(20):
         add_member(app, f"Autre {number}", headcount=number)
-    campaign = app.dues.campaign_detail().campaign
-    assert campaign is not None
-    app.dues.call_missing_dues(CallMissingDues(campaign_id=campaign.id, called_on=TODAY, due_on=TODAY))
+    assert len(app.dues.campaign_detail().rows) == 23
     count = 0
     app.dues.campaign_detail()
     assert count == few <= 10

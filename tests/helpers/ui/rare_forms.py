@@ -11,11 +11,12 @@ from datetime import timedelta
 from decimal import Decimal
 from typing import Any
 
+from secretariat.core.questions import answering
 from secretariat.core.routes import DuesRoute
 from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.bookkeeping.ui.accountant_page import open_account_numbers_dialog
 from secretariat.features.charters.ui.forms import build_bulk_signature_form, build_withdrawal_form
-from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.commands import ChangeEnrolment, RecordPayment
 from secretariat.features.dues.routes import NewDepositSlipRoute, PaymentRoute
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
@@ -52,6 +53,7 @@ from secretariat.features.member_directory.ui.status_and_headcount_dialogs impor
 )
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.projects.models import Project
 from secretariat.features.projects.queries import load_conflicted_people
 from secretariat.features.projects.service import ProjectsService
@@ -103,6 +105,21 @@ def _make_due_opener(verb: str, *, is_invoiced: bool = False) -> WindowAction:
         next(action for action in view.build_row_menu((member,)).actions() if action.text().startswith(verb)).trigger()
 
     return opener
+
+
+def _give_a_discount_its_reason(window: MainWindow) -> None:
+    """Change an enrolment without changing its amount, which would raise a question."""
+    page = _go_to(window, DuesRoute())
+    season = page.season.season
+    member = next(row for row in season.rows if row.balance and not row.paid and not row.due.invoice)
+    command = ChangeEnrolment(
+        party_id=member.id, year=season.year, category_id=member.category_id, discount=Discount(percent=10)
+    )
+    with answering(lambda _question: True):
+        window.context.opened.dues.change_enrolment(command)
+    open_enrolment_dialog(page, season, member)
+    settle(window)
+    find_open_form(window).set_values({"discount": Discount(percent=10, reason="Fidélité")})
 
 
 def _mark_a_debtor_paid(window: MainWindow) -> None:
@@ -235,8 +252,8 @@ def open_grant_story(window: MainWindow) -> None:
 RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, paid": [(MarkPaidDialog, _mark_a_debtor_paid), (DepositSlipDialog, _date_a_deposit_slip)],
     "dues, enrolment": [
-        (open_enrolment_dialog, _make_due_opener("Modifier l’inscription")),
-        (open_discount_dialog, _make_due_opener("Réduction")),
+        (open_enrolment_dialog, _give_a_discount_its_reason),
+        (open_discount_dialog, _with_values(_make_due_opener("Réduction"), discount=Discount(percent=5, year=2099))),
     ],
     "dues, rare": [
         (build_follow_up_form, _with_values(_make_due_opener("Promesse"), is_disputed=True)),

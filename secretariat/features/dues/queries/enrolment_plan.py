@@ -167,7 +167,9 @@ def _load_members_to_enrol(
         housemates = select(HouseholdMember.party_id).where(
             HouseholdMember.household_id.in_(households.correlate(None))
         )
-        conditions.append(Party.id.in_(party_ids) | Party.id.in_(housemates.correlate(None)))
+        # With an OR of the two lists, SQLite would go through every member.
+        named = select(Party.id).where(Party.id.in_(party_ids)).correlate(None)
+        conditions.append(Membership.party_id.in_(named.union(housemates.correlate(None))))
     return load_members(session, terms.priced_on, *conditions)
 
 

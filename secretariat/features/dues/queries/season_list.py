@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.text_normalization import search_key
 from secretariat.features.association.queries import has_automatic_dues, load_currency
 from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity, Scale
+from secretariat.features.dues.queries.balance_sql import select_payments_of_dues
 from secretariat.features.dues.queries.campaigns import (
     compute_campaign_figures,
     count_uncalled_members,
@@ -34,6 +35,7 @@ from secretariat.features.dues.queries.seasons import load_season_draft
 from secretariat.features.dues.rows import DueRow, DuesTotal
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow, SeasonTotals, SeasonTotalsCalculator
 from secretariat.features.dues.rules.season_change import is_ending
+from secretariat.features.finance.models import Payment
 from secretariat.features.finance.queries.allocations import (
     load_credits,
 )
@@ -117,11 +119,11 @@ def _load_money(session: Session, year: int | None, on: date) -> _SeasonMoney:
     )
 
 
-def _load_credits(session: Session, on: date) -> dict[int, Decimal]:
+def _load_credits(session: Session, on: date, party_ids: Collection[int] | None = None) -> dict[int, Decimal]:
     """Load by party id the unused credit that was received up to a date."""
     return {
         party_id: sum((credit.amount for credit in credits if credit.paid_on <= on), ZERO)
-        for party_id, credits in load_credits(session).items()
+        for party_id, credits in load_credits(session, party_ids).items()
     }
 
 
@@ -146,6 +148,7 @@ def load_season_list(session: Session, year: int | None, on: date) -> SeasonList
         totals=money.compute_totals(),
         rows=rows,
         labels=dict(sorted(labels.items(), reverse=True)),
+        credits=money.credits,
         running_year=running.year,
         rate_names=builder.rate_names,
         activity_names={id_: name for id_, name in builder.activity_names.items() if id_ in activity_ids},
@@ -168,9 +171,7 @@ def refresh_season_list(session: Session, season: SeasonList, due_ids: Collectio
     after = {due.id: due for due in load_due_rows(session, season.on, Due.id.in_(due_ids))}
     is_payment_only = before.keys() == after.keys() == set(due_ids)
     has_cancellation = any(due.is_cancelled for due in (*before.values(), *after.values()))
-    # A credit can be used or taken back without its own record changing.
-    has_new_credit = not season.is_over and sum(_load_credits(session, season.on).values()) != season.totals.credit
-    if not is_payment_only or has_cancellation or has_new_credit:
+    if not is_payment_only or has_cancellation or _has_credit_changed(session, season, due_ids):
         return load_season_list(session, season.year, season.on)
     rows = list(season.rows)
     for index, member in zip(indexes, members, strict=True):
@@ -189,6 +190,14 @@ def refresh_season_list(session: Session, season: SeasonList, due_ids: Collectio
         compute_campaign_figures(before.values()), compute_campaign_figures(after.values())
     )
     return replace(season, rows=tuple(rows), totals=replace(season.totals, figures=figures))
+
+
+def _has_credit_changed(session: Session, season: SeasonList, due_ids: Collection[int]) -> bool:
+    """Return whether somebody who paid for the dues now has another credit than the list gives."""
+    payers = select(Payment.party_id).where(Payment.id.in_(select_payments_of_dues(Due.id.in_(due_ids))))
+    payer_ids = {party_id for party_id in session.scalars(payers) if party_id is not None}
+    credits = _load_credits(session, season.on, payer_ids)
+    return any(credits.get(party_id) != season.credits.get(party_id) for party_id in payer_ids)
 
 
 class _RowBuilder:

@@ -76,6 +76,7 @@ class SeasonList:
     rows: tuple[SeasonMemberRow, ...]
     labels: Mapping[int, str]
     running_year: int
+    credits: Mapping[int, Decimal]  # by party id, listed or not
     rate_names: Mapping[int, str]
     activity_names: Mapping[int, str]  # those offered or taken in the season
     calls: tuple[CampaignRow, ...]  # latest first

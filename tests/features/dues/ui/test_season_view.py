@@ -183,7 +183,7 @@ def test_rates_page_adds_a_rate_and_refuses_to_remove_one_in_use(club: Club) -> 
     view.editor.lines[0].remove.click()
     view.save_button.click()
     club.settle()
-    assert view.strip.isVisible()
+    assert view.prices.strip.isVisible()
     assert club.app.dues.rates() == season.rates
 
 

@@ -59,7 +59,7 @@ class EnrolDialog(ModalDialog):
         self, parent: QWidget, context: UiContext, party_ids: Collection[int], seasons: dict[int, str], year: int
     ) -> None:
         subtitle = _("The ticked members will owe these amounts, less any credit that they hold.")
-        super().__init__(parent, _("Enrol again for {year}", year=seasons[year]), subtitle, size=QSize(640, 520))
+        super().__init__(parent, _("Enrol again for {year}", year=seasons[year]), subtitle, size=QSize(740, 520))
         self._context = context
         self._party_ids = frozenset(party_ids)
         self._unticked_ids: set[int] = set()
@@ -72,7 +72,7 @@ class EnrolDialog(ModalDialog):
             checkbox_column(self._is_ticked),
             TableColumn(key="name", title=lambda: _("Member"), kind="strong", width=200, stretch=1),
             TableColumn(key="rate", title=lambda: _("Rate"), width=130),
-            TableColumn(key="amount", title=lambda: _("Amount"), kind="amount", width=190, is_sortable=False),
+            TableColumn(key="amount", title=lambda: _("Amount"), kind="amount", width=290, is_sortable=False),
         )
         self.model = RowTableModel(columns)
         self.table = CheckableTableView(self.model, self._is_ticked, row_height=32, name=_("Members"))
@@ -83,6 +83,7 @@ class EnrolDialog(ModalDialog):
         self.footer.insertWidget(0, self.total)
         self.add_button(_("Cancel"), on=self.reject)
         self.save_button = self.add_button(_("Enrol again"), "primary", icon="check", on=self.submit, is_default=True)
+        self.table.setFocus()
         self._live = LiveQuery(self, context)
         self.season.currentIndexChanged.connect(self._load)
         self.table.ticked.connect(self._tick)
