@@ -1,6 +1,7 @@
 """Import a club's list from the command line."""
 
 import json
+import re
 from decimal import Decimal
 from pathlib import Path
 
@@ -31,3 +32,25 @@ def test_command_asks_about_a_rate_then_proposes_households_then_accepts_them(ru
     assert "BARBIER" not in run("--db", file, "debts").out
     payments = json.loads(run("--db", file, "payments", "list", "--json").out)
     assert sorted(Decimal(payment["amount"]) for payment in payments) == [25, 65]
+
+
+def test_command_names_the_season_lists_paid_dues_that_differ_and_fails_for_lines_left_out(
+    run: Run, tmp_path: Path
+) -> None:
+    file = tmp_path / "club.secretariat"
+    source = tmp_path / "liste.csv"
+    run("new", file, "--name", "Chorale", "--members", "persons", "--rate", "Adulte=60")
+    command = ("--db", file, "members", "import", source)
+    source.write_text("Nom;Prénom;Activités;Montant dû;Payé\nRoux;Léa;Piano;189;189\n", encoding="utf-8")
+    assert "--activity" in run(*command).err
+    first = run(*command, "--activity", "Piano=150")
+    assert (first.code, "cette saison seulement" in first.out) == (0, True)
+    next_year = re.findall(r"concerne la saison \d+-(\d+)", first.out)[0]
+    source.write_text("Nom;Prénom;Montant dû\nRoux;Léa;200\n", encoding="utf-8")
+    kept = run(*command)
+    assert (kept.code, "reste à 189,00" in kept.err, "200,00" in kept.err) == (0, True, True)
+    assert run(*command, "--year", next_year).code == 0
+    assert "200,00" in run("--db", file, "dues", "list", "--year", next_year).out
+    source.write_text("Nom;Prénom;E-mail\n;;seul@example.org\nBlanc;Luc;luc@example.org\n", encoding="utf-8")
+    assert run(*command).code == 1
+    assert "Blanc" in run("--db", file, "members", "list").out

@@ -2,19 +2,26 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable
+from datetime import UTC, datetime
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QDialog
+from PySide6.QtWidgets import QDialog, QWidget
 
 from secretariat.application.initial_setup import InitialSetup
+from secretariat.core.clock import SystemClock
 from secretariat.core.errors import UserError
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import MembershipYearKind, Territory
+from secretariat.features.dues.queries.payments_and_credits import load_called_dues
 from secretariat.features.dues.queries.rates import load_rates
 from secretariat.features.member_directory.ui import import_wizard
 from secretariat.features.members.commands import NewMemberData, SaveCollege
+from secretariat.features.members.queries.dues_options import load_discounts
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
@@ -89,6 +96,49 @@ def test_a_club_is_created_with_the_keyboard_and_its_list_is_imported_next(
     assert app.association.statute_rows() == ()
     assert not [dialog for dialog in window.findChildren(QDialog) if dialog.isVisible()]
     assert window.header.tab("network").accessibleName() == "Activités"
+
+
+def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_a_rate(
+    window: MainWindow, create: Create, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(SystemClock, "now", lambda _clock: datetime(2026, 12, 30, 10, tzinfo=UTC))
+    monkeypatch.setattr(window.context, "ask_open", lambda *_given: Path(__file__).parent / "data" / "basket.xlsx")
+    clicks: list[object] = ["create an association", "select the workbook", "open it"]
+
+    def click(widget: QWidget) -> None:
+        assert widget.isVisible()
+        clicks.append(widget)
+        hands.click(widget)
+
+    def answer(dialog: NewAssociationDialog) -> None:
+        hands.wait()
+        hands.type("Basket")
+        click(dialog.actor.edit)
+        hands.type("Nathalie")
+        dialog.grab().save("/tmp/is0.png")
+        click(dialog.import_button)
+
+    create(answer)
+    (wizard,) = window.findChildren(import_wizard.MemberImportWizard)
+    review = wizard.review_step
+    click(review.proposals.accept_all)
+    review.season.discounts.answer.set_value(True)
+    clicks += ["open the answers", "every season"]
+    settle(window)
+    wizard.grab().save("/tmp/is1.png")
+    assert review.season.discounts.text.text().startswith("10 montants")
+    assert "785,70" in review.notes.text.text()
+    click(wizard.next)
+    settle(window)
+    with window.context.opened.store.read() as unit:
+        dues = load_called_dues(unit.session, [2026]).values()
+        discounts = Counter(load_discounts(unit.session).values())
+    debts = [due.amount - due.received for due in dues if due.amount > due.received]
+    assert sum(due.amount for due in dues) == Decimal("3785.70")
+    assert sum(due.received for due in dues) == Decimal("2706.30")
+    assert (len(debts), sum(debts)) == (13, Decimal("1079.40"))
+    assert discounts == {Discount(percent=10): 6, Discount(percent=50): 2, Discount(percent=100): 2}
+    assert len(clicks) == 9
 
 
 def test_the_month_follows_the_members_until_it_is_chosen(window: MainWindow) -> None:

@@ -110,6 +110,7 @@ class NewAssociationDialog(ModalDialog):
         self.member_kind = MemberKindField()
         self.month = ComboField([(month, locale_formatting.format_month_number(month)) for month in range(1, 13)])
         self.rates = RatesEditor(min_rows=3)
+        self._rates_hint = label(_("Optional if your list gives the rates and the amounts."), "muted", wrap=True)
         self.actor = RequiredTextField(context.settings.actor, _("Type your name."))
         self.more = button(_("More options"), "link", compact=True, on=self._show_options)
         self.options = self._build_options()
@@ -143,7 +144,7 @@ class NewAssociationDialog(ModalDialog):
             (_("Name of the association"), self.name, self.name.edit),
             (_("Your members are"), self.member_kind, self.member_kind),
             (_("The year starts in"), wrap_layout(row(self.month, None)), self.month),
-            (_("Rates"), self.rates, self.rates),
+            (_("Rates"), wrap_layout(column(self.rates, self._rates_hint, spacing=2)), self.rates),
             (_("Your name"), self.actor, self.actor.edit),
         )
         for index, (text, widget, control) in enumerate(lines):
@@ -253,6 +254,7 @@ class NewAssociationDialog(ModalDialog):
     def _follow_member_kind(self) -> None:
         kind = self.member_kind.value()
         self.rates.set_households_offered(kind.has_persons)
+        self._rates_hint.setVisible(kind is MemberKind.PERSONS)
         if not self._is_month_chosen:
             self.month.set_value(get_default_start_month(kind))
 

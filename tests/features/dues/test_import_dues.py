@@ -141,7 +141,7 @@ def test_what_a_list_says_was_paid_is_recorded(app: Application, tmp_path: Path,
 
 @pytest.mark.parametrize(
     "headers",
-    ["Reste à payer", "Solde", "Don", "N° de chèque", "À jour jusqu'au", "Mode de paiement", "Montant dû", "Tarif"],
+    ["Reste à payer", "Solde", "Don", "N° de chèque", "À jour jusqu'au", "Mode de paiement", "Tarif"],
 )
 def test_money_that_is_no_payment_of_dues_is_kept_as_it_is(app: Application, tmp_path: Path, headers: str) -> None:
     prepare_with_dues(app)

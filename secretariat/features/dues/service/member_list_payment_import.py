@@ -267,6 +267,11 @@ class DuesPaymentImporter:
         is_named = self._answers.year is not None and self._source.may_set_amounts
         payer_refs = [ref for account in self._accounts.values() if account.year == year for ref in account.refs]
         enrolments.choose_members(self._lines if is_named else amounts, payer_refs)
+        if (amounts or is_named) and enrolments.total:
+            total = format_money(enrolments.total, self._currency)
+            self.notes.insert(
+                0, _("The {season} dues of this list come to {total}.", season=self._period.label, total=total)
+            )
         for position, difference in enrolments.describe().items():
             self._payments[position].insert(0, difference)
         hashes: dict[int, tuple[str, ...]] = {}
@@ -631,7 +636,6 @@ class DuesPaymentImporter:
             return summary
         return replace(
             summary,
-            total=format_money(self._enrolments.total, self._currency),
             lowered_count=self._enrolments.lowered_count,
             protected_changes=tuple(self._enrolments.protected_changes),
         )

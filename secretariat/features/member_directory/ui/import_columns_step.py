@@ -49,7 +49,7 @@ def _build_field_choices(
 
     add(_("New custom field"), KEPT_AS_EXTRA)
     for role, title in COLUMN_ROLE_LABELS.items():
-        if member_kind.has_persons or role is ColumnRole.PAYMENT:
+        if member_kind.has_persons or role in (ColumnRole.PAYMENT, ColumnRole.AMOUNT_DUE, ColumnRole.DISCOUNT):
             add(_(title), _ROLE_PREFIX + role)
     if custom_names:
         add(_("Custom fields"), None)
@@ -81,7 +81,7 @@ class ImportColumnsStep(QWidget):
         super().__init__(parent)
         self._source: MemberImportSource | None = None
         self._mapping = MemberColumnMapping(keys=())
-        self._payment_columns: Collection[int] = ()
+        self._found_roles: dict[int, ColumnRole] = {}
         self.hint = ResultStrip("info")
         self.encoding = ComboField()
         self.encoding.setMinimumContentsLength(12)
@@ -121,7 +121,8 @@ class ImportColumnsStep(QWidget):
     def show_source(self, source: MemberImportSource) -> None:
         """Show the sample rows, column mapping and parsing options of a file that was just read."""
         self._source, table = source, source.table
-        self._mapping, self._payment_columns = source.mapping, ()
+        self._mapping = source.mapping
+        self._found_roles = {}
         self.review.set_table(
             table.headers,
             [sample.cells for sample in islice(table.rows, _SAMPLE_ROWS)],
@@ -189,15 +190,17 @@ class ImportColumnsStep(QWidget):
             self._mapping = self._mapping.with_column(position, KEPT_AS_EXTRA, key.removeprefix(_CUSTOM_PREFIX))
         else:
             self._mapping = self._mapping.with_column(position, key)
-            if key == KEPT_AS_EXTRA and position in self._payment_columns:  # a named field is not read as a payment
+            if key == KEPT_AS_EXTRA and position in self._found_roles:  # a named field is not read as a payment
                 title = self._mapping.get_extra_field_name(self._source.table, position)
                 self._mapping = self._mapping.with_column(position, key, title)
         self._show_chosen_fields()
         self.mapping_changed.emit()
 
-    def show_payment_columns(self, positions: Collection[int]) -> None:
-        """Show which columns were found to hold payments."""
-        self._payment_columns = positions
+    def show_dues_columns(self, payment_positions: Collection[int], amount_position: int | None) -> None:
+        """Show which columns were found to hold payments, and which the amounts due."""
+        self._found_roles = dict.fromkeys(payment_positions, ColumnRole.PAYMENT)
+        if amount_position is not None:
+            self._found_roles[amount_position] = ColumnRole.AMOUNT_DUE
         self._show_chosen_fields()
 
     def _show_chosen_fields(self) -> None:
@@ -212,8 +215,8 @@ class ImportColumnsStep(QWidget):
         key = self._mapping.keys[position]
         if key != KEPT_AS_EXTRA or self._source is None:
             return key
-        if position in self._mapping.roles or (position in self._payment_columns and position not in self._mapping.own):
-            return _ROLE_PREFIX + self._mapping.roles.get(position, ColumnRole.PAYMENT)
+        if position in self._mapping.roles or (position in self._found_roles and position not in self._mapping.own):
+            return _ROLE_PREFIX + {**self._found_roles, **self._mapping.roles}[position]
         title = normalize(self._mapping.get_extra_field_name(self._source.table, position))
         return next((_CUSTOM_PREFIX + name for name in self._custom_field_names if normalize(name) == title), key)
 

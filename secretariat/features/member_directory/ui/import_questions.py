@@ -1,10 +1,10 @@
-"""Ask the questions that concern a whole imported list: unknown rates, households and payments."""
+"""Ask the questions that concern a whole imported list: its season, prices, households and payments."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import QSize, Qt, Signal
+from PySide6.QtCore import QSignalBlocker, QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCheckBox, QSizePolicy, QWidget
 
@@ -13,7 +13,9 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.money import get_currency
 from secretariat.features.members.importing.rows import (
     ImportProposal,
+    ImportReport,
     ListedPaymentsSummary,
+    ListedSeasonSummary,
     MemberImportSource,
     RateAnswer,
     RateQuestion,
@@ -38,6 +40,7 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 _MARGINS = (14, 8, 14, 8)
 _NEW_RATE = ""
+_NO_SEASON = 0
 
 
 class _ShrinkingScroll(ScrollColumn):
@@ -76,19 +79,26 @@ class _ScrollingPanel(Panel):
 
 
 class ImportRateRow(QWidget):
-    """Ask whether one unknown rate is an existing one or a new one."""
+    """Ask whether one unknown rate or activity is an existing one or a new one."""
 
     changed = Signal()
 
-    def __init__(self, question: RateQuestion, source: MemberImportSource) -> None:
+    def __init__(self, question: RateQuestion, names: Sequence[str], currency: str, *, is_activity: bool) -> None:
         super().__init__()
         self.name = question.name
-        self.rate = ComboField([(_NEW_RATE, _("New rate")), *((name, name) for name in source.rate_names)])
+        self.is_activity = is_activity
+        new_text = _("New activity") if is_activity else _("New rate")
+        self.rate = ComboField([(_NEW_RATE, new_text), *((name, name) for name in names)])
         self.rate.setAccessibleName(_("Rate for “{name}”", name=self.name))
-        self.amount = MoneyEdit(currency=get_currency(source.currency))
+        self.amount = MoneyEdit(currency=get_currency(currency))
+        self.amount.set_value(question.proposed_amount)
         self.amount.setAccessibleName(_("Amount"))
         self.amount.setPlaceholderText(_("Amount"))
-        self.payer = ComboField([(False, _("per person")), (True, _("per household"))])
+        self.payer = ComboField([(False, _("per person"))])
+        if is_activity:
+            self.rate.setAccessibleName(_("Activity for “{name}”", name=self.name))
+        else:
+            self.payer.addItem(_("per household"), True)
         self.payer.setAccessibleName(_("Per person or per household"))
         for widget, width in ((self.rate, 160), (self.amount, 90), (self.payer, 140)):
             widget.setFixedWidth(theme.current().px(width))
@@ -114,29 +124,49 @@ class ImportRateRow(QWidget):
 
 
 class ImportRateQuestions(_ScrollingPanel):
-    """Ask once about each rate of the list that the association does not have."""
+    """Ask once about each rate or activity of the list that the association does not have."""
 
     def __init__(self) -> None:
-        heading = label(
-            _("These rates do not exist yet. Enter their amount, or choose one of yours."), "strong", wrap=True
-        )
-        super().__init__([heading], row_height=40, max_rows=3)
+        self._heading = label("", "strong", wrap=True)
+        super().__init__([self._heading], row_height=40, max_rows=3)
         self.rows: list[ImportRateRow] = []
 
-    def show_questions(self, questions: Sequence[RateQuestion], source: MemberImportSource) -> None:
+    def show_questions(self, report: ImportReport, source: MemberImportSource) -> None:
         """Show a row for each question. What was typed stays as long as the questions are the same."""
-        if [question.name for question in questions] != [rate_row.name for rate_row in self.rows]:
-            self.rows = [ImportRateRow(question, source) for question in questions]
-            for rate_row in self.rows:
-                rate_row.changed.connect(self.changed)
-            self._show_rows(self.rows)
+        questions = (*report.rate_questions, *report.activity_questions)
+        if [question.name for question in questions] == [rate_row.name for rate_row in self.rows]:
+            return
+        answered_before = self.answers() or self.answers(of_activities=True)
+        self.rows = []
+        for question in report.rate_questions:
+            self.rows.append(ImportRateRow(question, source.rate_names, source.currency, is_activity=False))
+        for question in report.activity_questions:
+            self.rows.append(ImportRateRow(question, report.activity_names, source.currency, is_activity=True))
+        for rate_row in self.rows:
+            rate_row.changed.connect(self.changed)
+        self._heading.setText(self._format_heading(report))
+        self._show_rows(self.rows)
+        if answered_before or self.answers():  # the preview was made with other amounts than those now shown
+            self.changed.emit()
+
+    def _format_heading(self, report: ImportReport) -> str:
+        if report.activity_questions:
+            return _("These rates or activities do not exist yet. Enter their price, or choose one of yours.")
+        if all(question.proposed_amount for question in report.rate_questions):
+            return ngettext(
+                "{count} rate will be created from your list. Check its amount.",
+                "{count} rates will be created from your list. Check their amounts.",
+                len(self.rows),
+            )
+        return _("These rates do not exist yet. Enter their amount, or choose one of yours.")
 
     def forget(self) -> None:
         self.rows = []
         self._show_rows(())
 
-    def answers(self) -> dict[str, RateAnswer]:
-        return {rate_row.name: answer for rate_row in self.rows if (answer := rate_row.answer())}
+    def answers(self, *, of_activities: bool = False) -> dict[str, RateAnswer]:
+        rows = (rate_row for rate_row in self.rows if rate_row.is_activity is of_activities)
+        return {rate_row.name: answer for rate_row in rows if (answer := rate_row.answer())}
 
     def focus_problem(self) -> str:
         """Focus the first unanswered question and return what to do; empty if all are answered."""
@@ -144,6 +174,8 @@ class ImportRateQuestions(_ScrollingPanel):
             if rate_row.answer() is None:
                 rate_row.amount.setFocus()
                 self._scroll.ensureWidgetVisible(rate_row)
+                if rate_row.is_activity:
+                    return _("Enter the price of “{name}”, or choose one of your activities.", name=rate_row.name)
                 return _("Enter the amount of the rate “{name}”, or choose one of your rates.", name=rate_row.name)
         return ""
 
@@ -197,6 +229,88 @@ class ImportProposalList(_ScrollingPanel):
 
     def forget(self) -> None:
         self._ticks, self._accepts_all = {}, False
+
+
+class ImportChoiceRow(QWidget):
+    """Show a question beside the list of its answers; it is hidden while it has no text."""
+
+    def __init__(self, name: str, options: Sequence[tuple[object, str]] = ()) -> None:
+        super().__init__()
+        self.text = label("", "strong", wrap=True)
+        self.answer = ComboField(options)
+        self.answer.setAccessibleName(name)
+        self.answer.setFixedWidth(theme.current().px(270))
+        self.setLayout(row((self.text, 1), self.answer))
+
+    def ask(self, text: str) -> None:
+        self.text.setText(text)
+        self.setVisible(bool(text))
+
+
+class ImportSeasonQuestions(Panel):
+    """Ask which season a list is for, how long its discounts last, and whether paid dues follow it."""
+
+    changed = Signal()
+
+    def __init__(self) -> None:
+        super().__init__("soft", margins=(14, 6, 14, 6), spacing=4)
+        self.season = ImportChoiceRow(_("Season"))
+        self.discounts = ImportChoiceRow(_("Discount"), [(False, _("This season only")), (True, _("Every season"))])
+        self.protected = ImportChoiceRow(
+            _("This season or from the next?"),
+            [(False, _("Keep this season’s amounts")), (True, _("Change them this season"))],
+        )
+        self._rows = (self.season, self.discounts, self.protected)
+        self.add(*self._rows)
+        for choice_row in self._rows:
+            choice_row.answer.currentIndexChanged.connect(self.changed)
+        self.season.answer.currentIndexChanged.connect(self._withdraw_approval)
+        self.hide()
+
+    @property
+    def year(self) -> int | None:
+        """Return the starting year of the chosen season, or None if none is."""
+        return self.season.answer.value() or None
+
+    def _withdraw_approval(self) -> None:
+        self.protected.answer.setCurrentIndex(0)  # it was given for the dues of another season
+
+    def show_questions(self, summary: ListedSeasonSummary) -> None:
+        """Show the questions that a list raises, or hide the panel if there are none."""
+        seasons = [(year, _("Enrol for {season}", season=text)) for year, text in summary.choices.items()]
+        with QSignalBlocker(self):
+            self.season.answer.set_options(
+                [(None, _("Choose…")), *seasons, (_NO_SEASON, _("Not a list of enrolments"))]
+            )
+        self.season.ask(_("Which season is this list for?") if seasons else "")
+        lowered = ngettext(
+            "{count} amount is below the price. Is this discount for this season only or for every season?",
+            "{count} amounts are below the price. Are these discounts for this season only or for every season?",
+            summary.lowered_count,
+        )
+        self.discounts.ask(lowered if summary.lowered_count else "")
+        changes = summary.protected_changes
+        protected = ngettext(
+            "{count} due that was requested or paid would change ({first}). This season or from the next?",
+            "{count} dues that were requested or paid would change ({first}, etc.). This season or from the next?",
+            len(changes),
+            first="".join(changes[:1]),
+        )
+        self.protected.ask(protected if changes else "")
+        self.protected.setToolTip("\n".join(changes))
+        self.setVisible(bool(seasons or summary.lowered_count or changes))
+
+    def forget(self) -> None:
+        with QSignalBlocker(self):
+            for choice_row in self._rows:
+                choice_row.answer.set_value(None)
+
+    def focus_problem(self) -> str:
+        """Focus the season if it is asked and not chosen, and return what to do; empty otherwise."""
+        if self.season.isHidden() or self.season.answer.value() is not None:
+            return ""
+        self.season.answer.setFocus()
+        return _("Choose the season that this list is for.")
 
 
 class ImportDuesPrompt(Panel):

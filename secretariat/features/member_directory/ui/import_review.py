@@ -18,6 +18,7 @@ from secretariat.features.member_directory.ui.import_questions import (
     ImportDuesPrompt,
     ImportProposalList,
     ImportRateQuestions,
+    ImportSeasonQuestions,
 )
 from secretariat.features.members.importing.rows import (
     STATUS_LABELS,
@@ -326,7 +327,7 @@ class ImportReviewStep(QWidget):
     choices_changed = Signal()
     recheck_requested = Signal()  # a choice requires checking every line again
     dues_answered = Signal(bool)
-    answers_changed = Signal()  # about rates or households
+    answers_changed = Signal()  # about the season, rates or households
     line_decided = Signal(int)  # key of the line whose outcome must be recomputed
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
@@ -349,6 +350,8 @@ class ImportReviewStep(QWidget):
         self.question = ImportDuesPrompt(context)
         self.question.answered.connect(self.dues_answered)
         self.rates, self.proposals = ImportRateQuestions(), ImportProposalList()
+        self.season = ImportSeasonQuestions()
+        self.season.changed.connect(self.answers_changed)
         self.values = ValueQuestionList()
         self.values.answers_changed.connect(self.answers_changed)
         self.rates.changed.connect(self.answers_changed)
@@ -358,7 +361,16 @@ class ImportReviewStep(QWidget):
         both = row((self._left, 2), divider_line(vertical=True), (right, 1), spacing=14)
         self._questions = row(self.rates, self.proposals, spacing=10)
         self.setLayout(
-            column(self.chips, (both, 1), self.values, self._questions, self.question, spacing=10, margins=(0, 8, 0, 0))
+            column(
+                self.chips,
+                (both, 1),
+                self.values,
+                self._questions,
+                self.season,
+                self.question,
+                spacing=10,
+                margins=(0, 8, 0, 0),
+            )
         )
         self.chips.chosen.connect(self._filter)
         self.view.current_changed.connect(self._show_line)
@@ -386,7 +398,7 @@ class ImportReviewStep(QWidget):
     def _place_notes(self) -> None:
         """Show the notes above the list, or beside it if the window or the questions leave it little height."""
         is_low = self.window().height() < theme.current().px(SHORT_WINDOW_HEIGHT)
-        has_questions = not (self.values.isHidden() and self.rates.isHidden() and self.proposals.isHidden())
+        has_questions = not all(panel.isHidden() for panel in (self.values, self.rates, self.proposals, self.season))
         target_layout = self._side_column if is_low or has_questions else self._left
         position = target_layout.indexOf(self.notes)
         if position < 0 or (position == 0) is is_low:
@@ -411,9 +423,10 @@ class ImportReviewStep(QWidget):
         before = self.view.current_row()
         self.report, self._choices = report, dict(choices or {})
         self.question.show_question(report.payments, answer)
-        self.rates.show_questions(report.rate_questions, source)
         self.values.set_questions(report.value_questions)
         self.proposals.show_proposals(report.proposals)
+        self.season.show_questions(report.season)
+        self.rates.show_questions(report, source)
         notes = (*report.notes, *filter(None, [_format_new_fields(report)]))
         self.notes.set_result("info", notes[0] if notes else "", " ".join(notes[1:]))
         self._place_notes()
@@ -443,19 +456,24 @@ class ImportReviewStep(QWidget):
         return dict(self._choices)
 
     def answers(self) -> ImportAnswers:
-        """Return the answers about values, rates and households, and the date of undated payments if it is valid."""
+        """Return the answers about the whole list, with the date of undated payments if it is valid."""
         return ImportAnswers(
             rates=self.rates.answers(),
             proposals=self.proposals.answers(),
             accepts_all=self.proposals.accepts_all,
             paid_on=self.question.paid_on.value(),
             values=self.values.answers(),
+            activities=self.rates.answers(of_activities=True),
+            year=self.season.year,
+            has_lasting_discounts=self.season.discounts.answer.value(),
+            changes_protected_dues=self.season.protected.answer.value(),
         )
 
     def forget_answers(self) -> None:
         """Forget the answers about the previous file."""
         self.values.set_questions(())
         self.rates.forget()
+        self.season.forget()
         self.proposals.forget()
 
     def list_undecided_lines(self) -> list[int]:

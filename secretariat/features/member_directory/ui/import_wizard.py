@@ -242,7 +242,7 @@ class MemberImportWizard(ModalDialog):
     def _show_report(self, report: ImportReport, choices: Mapping[int, MemberImportAction] | None) -> None:
         assert self.source is not None
         self._shown_notes = report.notes
-        self.columns_step.show_payment_columns(report.payments.columns)
+        self.columns_step.show_dues_columns(report.payments.columns, report.season.amount_column)
         records_dues = self.columns_step.mapping().records_dues
         self.review_step.show_report(self.source, report, choices, records_dues)
 
@@ -289,7 +289,12 @@ class MemberImportWizard(ModalDialog):
             self.problem.set_result("warn", _("First choose whether to import the payments."))
             self.review_step.take_focus()
             return
-        for panel in (self.review_step.values, self.review_step.rates, self.review_step.question):
+        for panel in (
+            self.review_step.season,
+            self.review_step.values,
+            self.review_step.rates,
+            self.review_step.question,
+        ):
             if problem := panel.focus_problem():
                 self.problem.set_result("warn", problem)
                 return

@@ -113,7 +113,6 @@ class ListedSeasonSummary:
 
     Attributes:
         choices: The labels of the seasons that the list may be for, by starting year; empty if there is no doubt.
-        total: The formatted sum that the members of the list will have been asked.
         lowered_count: How many amounts are below the price, and so become discounts.
         protected_changes: One sentence for each called, invoiced or paid due that differs from the list.
         left_out_count: How many lines have a payment that is not imported.
@@ -122,7 +121,6 @@ class ListedSeasonSummary:
     label: str = ""
     choices: Dictionary[int, str] = field(default_factory=dict)
     amount_column: int | None = None
-    total: str = ""
     lowered_count: int = 0
     protected_changes: tuple[str, ...] = ()
     left_out_count: int = 0

@@ -207,7 +207,12 @@ class MemberImportService:
             notes.append(
                 _("Your role cannot record payments. {name} can import this file again to add them.", name=name)
             )
-        return replace(report, notes=(*notes, *report.notes), season=replace(report.season, protected_changes=()))
+        return replace(
+            report,
+            notes=(*notes, *report.notes),
+            season=replace(report.season, protected_changes=()),
+            rate_questions=tuple(replace(question, proposed_amount=None) for question in report.rate_questions),
+        )
 
     @pause_gc()
     def import_file(

@@ -20,6 +20,7 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.commands import CallDues, SaveScale
+from secretariat.features.dues.queries.payments_and_credits import load_called_dues
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.member_directory.ui.import_review import format_line_outcome
 from secretariat.features.member_directory.ui.import_wizard import (
@@ -665,3 +666,36 @@ def test_list_that_looks_like_a_statement_can_be_imported_anyway(
     assert [row.line.name for row in wizard.review_step.model.rows] == ["Tannerie du Port"]
     assert not wizard.suggestion.isVisible()
     wizard.reject()
+
+
+@pytest.mark.parametrize(("year", "expected"), [(2026, {2026: 190}), (2027, {2026: 25, 2027: 190})])
+def test_a_list_in_june_asks_its_season_the_price_of_an_activity_and_about_a_paid_due(
+    qtbot: QtBot, window: QWidget, app_theme: Theme, tmp_path: Path, year: int, expected: dict[int, int]
+) -> None:
+    club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
+    club.store.clock = FixedClock(datetime(2027, 6, 21, 10, tzinfo=UTC))
+    create_club(club)
+    rows = [("Nom", "Prénom", "Tarif", "Payé"), ("Roux", "Léa", "Réduit", "25")]
+    club.imports.import_file(csv_file(tmp_path / "a.csv", rows))
+    context = make_context(window, app_theme, club)
+    rows = [("Nom", "Prénom", "Tarif", "Activités"), ("Roux", "Léa", "Normal", "Piano")]
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "b.csv", rows))
+    questions = wizard.review_step.season
+    wizard.next.click()
+    assert "saison" in wizard.problem.text.text()
+    questions.season.answer.set_value(year)
+    wizard.next.click()
+    assert "Piano" in wizard.problem.text.text()
+    wizard.review_step.rates.rows[0].amount.setText("150")
+    context.runner.wait_idle()
+    assert ("190,00" in questions.protected.text.text()) is (year == 2026)
+    assert_accessible(wizard)
+    wizard.grab().save(f"/tmp/is{year}.png")
+    questions.protected.answer.set_value(year == 2026)
+    context.runner.wait_idle()
+    wizard.next.click()
+    context.runner.wait_idle()
+    context.runner.close()
+    with club.store.read() as unit:
+        assert {due.year: due.amount for due in load_called_dues(unit.session, [2026, 2027]).values()} == expected
+    club.close()

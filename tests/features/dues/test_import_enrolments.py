@@ -1,0 +1,211 @@
+"""An imported list enrols its members for one season, with their activities, discounts and amounts due."""
+
+from datetime import UTC, datetime
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from secretariat.application.facade import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.dues.queries.payments_and_credits import load_called_dues
+from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.members.importing.rate_matching import UnknownActivitiesError
+from secretariat.features.members.importing.rows import ImportAnswers, ImportReport, RateAnswer
+from secretariat.features.members.mutations.dues_options import set_discount
+from secretariat.features.members.queries.dues_options import load_discounts
+from secretariat.features.members.rules.discounts import Discount
+from tests.helpers.club import create_club
+from tests.helpers.tables import assert_undoable
+
+RATES = (
+    Rate(name="Adulte", amount=Decimal(60)),
+    Rate(name="Enfant", amount=Decimal(40)),
+    Rate(name="Famille", amount=Decimal(100), is_per_household=True),
+)
+ACTIVITIES = {
+    "Piano": RateAnswer(name="Piano", amount=Decimal(150)),
+    "Chorale": RateAnswer(name="Chorale", amount=Decimal(30)),
+}
+SCHOOL = """Nom;Prénom;Foyer;Tarif;Activités;Réduction;Montant dû
+Aubert;Alice;Aubert;Adulte;Chorale, piano;;240
+Aubert;Zoé;Aubert;Enfant;Piano;10 %;171
+Blanc;Bruno;;Adulte;;100 %;0
+Costa;Carla;Costa;Famille;;;130
+Dumas;Denis;Costa;Famille;Chorale;;
+"""
+PAID = "Nom;Prénom;Tarif;Payé\nRoux;Léa;Enfant;40\n"
+ORDER = """Date de la commande;Nom adhérent;Prénom adhérent;Moyen de paiement;Tarif;Montant tarif
+20/06/2027 11:02;Roux;Léa;Carte bancaire;Enfant;40,00
+"""
+
+
+class Club:
+    def __init__(self, app: Application, folder: Path) -> None:
+        self.app = app
+        self._path = folder / "liste.csv"
+        self.go_to(2026, 9)
+        create_club(app, RATES)
+
+    def go_to(self, year: int, month: int) -> None:
+        self.app.store.clock = FixedClock(datetime(year, month, 25, 10, tzinfo=UTC))
+
+    def run(self, text: str, **answers: Any) -> ImportReport:
+        self._path.write_text(text, encoding="utf-8")
+        return self.app.imports.import_file(self._path, answers=ImportAnswers(**answers))
+
+    def dues(self, year: int = 2026) -> list[tuple[Decimal, Decimal]]:
+        """Return what is asked and received for each due, in the order in which their holders were imported."""
+        with self.app.store.read() as unit:
+            return [(due.amount, due.received) for _key, due in sorted(load_called_dues(unit.session, [year]).items())]
+
+    def discounts(self) -> list[Discount]:
+        with self.app.store.read() as unit:
+            return [discount for _id, discount in sorted(load_discounts(unit.session).items())]
+
+
+@pytest.fixture
+def club(app: Application, tmp_path: Path) -> Club:
+    return Club(app, tmp_path)
+
+
+def test_amounts_explained_by_activities_discounts_and_households_are_no_difference(club: Club) -> None:
+    with pytest.raises(UnknownActivitiesError, match="Chorale"):
+        club.run(SCHOOL)
+    report = club.run(SCHOOL, activities=ACTIVITIES)
+    assert club.dues() == [(240, 0), (171, 0), (0, 0), (130, 0)]
+    assert club.discounts() == [Discount(percent=10), Discount(percent=100)]
+    assert (report.season.lowered_count, report.new_fields, report.warnings) == (0, (), 0)
+    assert "541,00" in report.notes[0]
+    assert "171,00" in report.lines[1].summary
+    assert club.run(SCHOOL + "\n").unchanged == 5
+
+
+def test_import_with_new_activities_and_amounts_is_one_undo_step(club: Club) -> None:
+    assert_undoable(club.app, lambda: club.run(SCHOOL.replace("240", "200"), activities=ACTIVITIES))
+
+
+@pytest.mark.parametrize(("is_lasting", "year", "renewed"), [(False, 2026, [60, 60, 60]), (True, None, [54, 50, 60])])
+def test_lower_amount_becomes_a_discount_and_higher_one_holds_for_a_season(
+    club: Club, is_lasting: bool, year: int | None, renewed: list[int]
+) -> None:
+    text = "Nom;Prénom;Tarif;Cotis.;Payé\nRoux;Léa;Adulte;54;54\nBlanc;Bruno;Adulte;50;\nFaure;Farid;Adulte;75;20\n"
+    report = club.run(text, has_lasting_discounts=is_lasting)
+    assert (report.season.lowered_count, report.warnings) == (2, 0)
+    assert club.dues() == [(54, 54), (50, 0), (75, 20)]
+    assert club.discounts() == [Discount(percent=10, year=year), Discount(amount=Decimal(10), year=year)]
+    club.go_to(2027, 9)
+    assert club.run(text).unchanged == 3
+    club.app.dues.enrol()
+    assert club.dues(2027) == [(amount, 0) for amount in renewed]
+
+
+@pytest.mark.parametrize("amount", [30, 60, 70])
+def test_amount_for_one_season_keeps_the_lasting_discount(club: Club, amount: int) -> None:
+    club.run(f"Nom;Prénom;Tarif;Réduction;À payer\nRoux;Léa;Adulte;10 %;{amount - 1}\n")
+    assert club.dues() == [(amount - 1, 0)]
+    club.run(f"Nom;Prénom;Montant dû\nRoux;Léa;{amount}\n")
+    assert (club.dues(), club.discounts()) == ([(amount, 0)], [Discount(percent=10)])
+
+
+@pytest.mark.parametrize(
+    ("headers", "cells", "expected"),
+    [
+        ("Payé;À payer", "50;10", (60, 50)),
+        ("Montant;Date de paiement", "20;12/09/2026", (60, 20)),
+        ("Cotisation;Réduction;Payé", "60;10 %;oui", (54, 54)),
+        ("Montant dû;Payé", "45;oui", (45, 45)),
+    ],
+)
+def test_only_an_amount_asked_sets_the_due(club: Club, headers: str, cells: str, expected: tuple[int, int]) -> None:
+    club.run(f"Nom;Prénom;Tarif;{headers}\nRoux;Léa;Adulte;{cells}\n")
+    assert club.dues() == [expected]
+
+
+@pytest.mark.parametrize(("first", "second", "total"), [(100, 100, 100), (50, 50, 100), (90, 90, 90), (90, 0, 90)])
+def test_household_amount_may_be_repeated_or_spread(club: Club, first: int, second: int, total: int) -> None:
+    club.run(f"Nom;Prénom;Foyer;Tarif;Dû\nCosta;Carla;A;Famille;{first}\nDumas;Denis;A;Famille;{second}\n")
+    assert club.dues() == [(total, 0)]
+
+
+def test_late_joining_explains_an_amount_and_applies_after_a_discount(club: Club) -> None:
+    club.app.dues.save_rates(club.app.dues.rates(), Prorata.QUARTER)
+    club.go_to(2027, 3)
+    club.run("Nom;Prénom;Tarif;Date d'adhésion;Dû\nRoux;Léa;Adulte;10/03/2027;30\nBlanc;Luc;Adulte;10/03/2027;25\n")
+    assert (club.dues(), club.discounts()) == ([(30, 0), (25, 0)], [Discount(amount=Decimal(10), year=2026)])
+
+
+def test_known_member_is_enrolled_only_by_a_payment_an_amount_or_a_named_season(club: Club) -> None:
+    names = "Nom;Prénom;Statut\nRoux;Léa;Actif\nBlanc;Bruno;Actif\nFaure;Farid;Actif\nHenry;Hana;Démissionnaire\n"
+    club.run(names)
+    assert len(club.dues()) == 3
+    club.go_to(2027, 9)
+    club.run("Nom;Prénom;Ville;Cotisation;Payé\nRoux;Léa;Niort;;60\nBlanc;Bruno;Niort;60;\nFaure;Farid;Niort;;\n")
+    assert club.dues(2027) == [(60, 60), (60, 0)]
+    assert club.run(names, year=2027).changed == 1
+    assert club.dues(2027) == [(60, 60), (60, 0), (60, 0)]
+
+
+@pytest.mark.parametrize("text", ["Nom;Prénom;Tarif\nRoux;Léa;Adulte\n", "Nom;Prénom;Montant dû\nRoux;Léa;60\n"])
+@pytest.mark.parametrize(("is_approved", "asked"), [(False, 40), (True, 60)])
+def test_paid_due_changes_only_on_request(club: Club, text: str, is_approved: bool, asked: int) -> None:
+    club.run(PAID)
+    report = club.run(text, changes_protected_dues=is_approved)
+    assert club.dues() == [(asked, 40)]
+    assert "60,00" in report.season.protected_changes[0]
+    assert "60,00" in report.lines[0].summary
+
+
+def test_list_for_next_season_leaves_the_running_one_alone(club: Club) -> None:
+    assert not club.run(PAID + "Blanc;Bruno;Enfant;\n").season.choices
+    club.go_to(2027, 6)
+    report = club.run(
+        "Nom;Prénom;Tarif;Payé\nRoux;Léa;Adulte;60\nBlanc;Bruno;Adulte;\nHenry;Hana;Enfant;40\n", year=2027
+    )
+    assert list(report.season.choices) == [2026, 2027]
+    assert (club.dues(), club.dues(2027)) == ([(40, 40), (40, 0)], [(60, 60), (60, 0), (40, 40)])
+
+
+def test_renewal_paid_in_june_is_reported_then_recorded_once(club: Club) -> None:
+    club.run(PAID)
+    club.go_to(2027, 6)
+    report = club.run(ORDER)
+    assert (report.count_left_out(), "20/06/2027" in report.lines[0].warnings[0]) == (1, True)
+    assert club.run(ORDER, year=2027).count_left_out() == 0
+    club.go_to(2027, 9)
+    assert club.run(ORDER + "\n").count_left_out() == 0
+    assert (club.dues(), club.dues(2027), len(club.app.dues.payments())) == ([(40, 40)], [(40, 40)], 2)
+
+
+def test_dated_payment_is_not_recorded_again_for_another_season(club: Club) -> None:
+    club.go_to(2027, 6)
+    club.run(ORDER)
+    club.go_to(2027, 9)
+    assert "2026-2027" in club.run(ORDER + "\n").lines[0].warnings[0]
+    assert (club.dues(2027), len(club.app.dues.payments())) == ([], 1)
+
+
+def test_reimport_keeps_a_discount_that_was_changed_by_hand(club: Club) -> None:
+    text = "Nom;Prénom;Tarif;Réduction;Montant dû\nRoux;Léa;Adulte;10 %;54\n"
+    club.run(text)
+    party_id = club.app.overview.rows()[0].id
+    with club.app.store.write("Discount") as unit:
+        set_discount(unit, party_id, Discount(percent=50))
+    assert "54,00" in club.run(text + "Blanc;Bruno;Adulte;;60\n").lines[0].warnings[0]
+    assert club.dues() == [(30, 0), (60, 0)]
+
+
+def test_discount_cells_are_parsed_or_reported(club: Club) -> None:
+    report = club.run(
+        "Nom;Prénom;Réduction\nRoux;Léa;2e enfant\nBlanc;Bruno;-50% (arbitre)\nFaure;Farid;15\nHenry;Hana;0,1\n"
+        "Costa;Carla;20,00 € (étudiante, 2026-2027 seulement)\n"
+    )
+    assert [len(line.warnings) for line in report.lines] == [1, 0, 0, 0, 0]
+    assert club.discounts() == [
+        Discount(percent=50, reason="arbitre"),
+        Discount(amount=Decimal(15)),
+        Discount(percent=10),
+        Discount(amount=Decimal(20), reason="étudiante", year=2026),
+    ]
