@@ -9,6 +9,7 @@ import pytest
 
 from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.roles import Role
 from secretariat.features.dues.queries.payments_and_credits import load_called_dues
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.rates import Rate
@@ -209,3 +210,14 @@ def test_discount_cells_are_parsed_or_reported(club: Club) -> None:
         Discount(percent=10),
         Discount(amount=Decimal(20), reason="étudiante", year=2026),
     ]
+
+
+def test_role_without_money_imports_the_records_and_leaves_the_amounts_to_a_later_import(club: Club) -> None:
+    club.run(PAID)
+    text = "Nom;Prénom;Tarif;Réduction;Cotis.;Payé\nBlanc;Bruno;Adulte;10 %;54;54\nFaure;Farid;Adulte;;30;30\n"
+    club.app.store.role = Role.SECRETARIAT
+    assert "montants dus" in club.run(text).notes[0]
+    assert club.dues() == [(40, 40), (54, 0), (60, 0)]
+    club.app.store.role = Role.FULL
+    club.run(text)
+    assert club.dues() == [(40, 40), (54, 54), (30, 30)]

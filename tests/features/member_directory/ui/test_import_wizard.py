@@ -579,6 +579,7 @@ def test_nothing_is_imported_while_the_question_about_payments_waits(
 
 def _call_dues(app: Application) -> None:
     """30 € of the running year, called from two members."""
+    app.store.clock = FixedClock(datetime(2026, 3, 10, 10, tzinfo=UTC))  # from October on, the season is asked
     members = [("Les Roseaux",), ("Les Aulnes",)]
     path = csv_file(app.store.file.parent / "membres.csv", (("Société",), *members))  # type: ignore[union-attr]
     app.imports.import_file(path)
