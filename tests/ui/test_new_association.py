@@ -115,7 +115,6 @@ def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_
         hands.type("Basket")
         click(dialog.actor.edit)
         hands.type("Nathalie")
-        dialog.grab().save("/tmp/is0.png")
         click(dialog.import_button)
 
     create(answer)
@@ -125,9 +124,9 @@ def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_
     review.season.discounts.answer.set_value(True)
     clicks += ["open the answers", "every season"]
     settle(window)
-    wizard.grab().save("/tmp/is1.png")
     assert review.season.discounts.text.text().startswith("10 montants")
-    assert "785,70" in review.notes.text.text()
+    assert review.report is not None
+    assert "785,70" in " ".join(review.report.notes)
     click(wizard.next)
     settle(window)
     with window.context.opened.store.read() as unit:

@@ -78,7 +78,8 @@ class Campaign(Record):
     """Store the dates and the scale of one season's dues; ``origin`` says whether they were called."""
 
     __tablename__ = "campaign"
-    __caused_by__ = (Message,)  # whoever posts the calls notes that they were sent
+    # Whoever posts the calls notes that they were sent, and a season's first member creates it.
+    __caused_by__ = (Message, Membership, MembershipState)
     __extra__ = (UniqueConstraint("year"),)
 
     year: Mapped[int]

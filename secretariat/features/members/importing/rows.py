@@ -57,11 +57,14 @@ class MemberImportSource:
     """Titles of the custom fields to which a column can be mapped."""
     member_kind: MemberKind = MemberKind.BOTH
     rate_names: tuple[str, ...] = ()
+    has_own_rates: bool = True
+    """False for a new association that has only the default category, so that the list's categories are its rates."""
     currency: str = "EUR"
 
     def detect_mapping(self) -> MemberColumnMapping:
         """Detect the field of each column, as suits the association's kind of members."""
-        return detect_column_mapping(self.table, self.custom_fields, self.member_kind, self.rate_names)
+        rate_names = self.rate_names if self.has_own_rates else ()
+        return detect_column_mapping(self.table, self.custom_fields, self.member_kind, rate_names)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -42,7 +42,7 @@ from secretariat.features.members.importing.rows import (
 )
 from secretariat.features.members.importing.vcard_to_table import build_vcard_table
 from secretariat.features.members.importing.wrong_file_detection import check_is_member_list
-from secretariat.features.members.models import ImportMapping
+from secretariat.features.members.models import ImportMapping, Membership
 from secretariat.features.members.queries.custom_fields import load_extra_fields
 from secretariat.formats.sandboxed_readers import open_list_file
 
@@ -86,6 +86,7 @@ class MemberImportService:
         with self._store.read() as unit:
             member_kind, rate_names = load_member_kind(unit.session), tuple(load_rate_names(unit.session))
             currency = unit.session.scalar(select(Association.currency)) or "EUR"
+            has_members = unit.session.scalar(select(Membership.id).limit(1)) is not None
             custom_titles = tuple(field.title for field in load_extra_fields(unit.session))
         table = file.table or build_vcard_table(file.cards, has_only_persons=member_kind is MemberKind.PERSONS)
         source = MemberImportSource(
@@ -96,6 +97,7 @@ class MemberImportService:
             custom_fields=custom_titles,
             member_kind=member_kind,
             rate_names=rate_names,
+            has_own_rates=has_members or rate_names != (_("Member"),),
             currency=currency,
         )
         mapping = source.detect_mapping()

@@ -691,7 +691,6 @@ def test_a_list_in_june_asks_its_season_the_price_of_an_activity_and_about_a_pai
     context.runner.wait_idle()
     assert ("190,00" in questions.protected.text.text()) is (year == 2026)
     assert_accessible(wizard)
-    wizard.grab().save(f"/tmp/is{year}.png")
     questions.protected.answer.set_value(year == 2026)
     context.runner.wait_idle()
     wizard.next.click()
