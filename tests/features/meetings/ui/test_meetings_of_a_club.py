@@ -9,6 +9,7 @@ import pytest
 from PySide6.QtWidgets import QLabel
 
 from secretariat import bootstrap
+from secretariat.core.clock import FixedClock
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
@@ -21,7 +22,6 @@ from secretariat.features.meetings.ui.labels_and_status_pills import build_meeti
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-from tests.helpers.backdating import on_day
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.real_statutes import answer_interview
@@ -156,9 +156,9 @@ def test_those_who_have_not_renewed_are_named_before_convening(club: MainWindow)
     app = club.context.opened
     add_person(app, "Anne Petit")
     assert not show_new_meeting(club, AGO, 0).view.renewal_warning.isVisible()
-    with on_day(app, app.association.period().ends_on + timedelta(days=30)):
-        page = show_new_meeting(club, AGO, 30)
-        assert "anne petit recevra la convocation" in visible_text(page)
-        page.view.departures_button.click()
-        settle(club)
-        assert isinstance(club.current_page(), DuesPage)
+    app.store.clock = FixedClock(app.clock.now() + timedelta(days=366))
+    page = show_new_meeting(club, AGO, 400)
+    assert "anne petit recevra la convocation" in visible_text(page)
+    page.view.departures_button.click()
+    settle(club)
+    assert isinstance(club.current_page(), DuesPage)
