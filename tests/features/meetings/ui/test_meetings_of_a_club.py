@@ -154,11 +154,14 @@ def test_statutes_that_begin_after_a_meeting_are_applied_in_one_click(club: Main
 
 def test_those_who_have_not_renewed_are_named_before_convening(club: MainWindow) -> None:
     app = club.context.opened
-    add_person(app, "Anne Petit")
-    assert not show_new_meeting(club, AGO, 0).view.renewal_warning.isVisible()
+    anne = add_person(app, "Anne Petit")
     app.store.clock = FixedClock(app.clock.now() + timedelta(days=366))
     page = show_new_meeting(club, AGO, 400)
     assert "anne petit recevra la convocation" in visible_text(page)
     page.view.departures_button.click()
     settle(club)
     assert isinstance(club.current_page(), DuesPage)
+    app.dues.enrol([anne])
+    club.go_to(MeetingRoute(page.view.detail.id))
+    settle(club)
+    assert page.view.renewal_warning.isHidden()
