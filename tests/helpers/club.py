@@ -8,6 +8,8 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.members.commands import EditMember
+from secretariat.features.members.rules.discounts import Discount
 
 CHOIR_RATES = (
     Rate(name="Normal", amount=Decimal(40)),
@@ -28,3 +30,9 @@ def create_club(app: Application, rates: tuple[Rate, ...] = CHOIR_RATES) -> dict
     )
     InitialSetup(association, rates).perform(app)
     return {category.name: category.id for category in app.members.categories()}
+
+
+def give_discount(app: Application, party_id: int, discount: Discount | None) -> None:
+    """Edit the discount on a member's record."""
+    version = app.members.member(party_id).version
+    app.members.edit_member(EditMember(party_id=party_id, version=version, discount=discount))

@@ -30,7 +30,7 @@ from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.service.enrolments import NobodyToEnrolError
-from secretariat.features.members.commands import BulkChange
+from secretariat.features.members.commands import EditMember
 from secretariat.features.members.importing.rows import ImportAnswers
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.merge.commands import MergeRecords
@@ -144,7 +144,8 @@ class SeasonMachine(RuleBasedStateMachine):
             return
         with self.action() as answers:
             answers += self.model.change(name, agrees=agrees, **values)
-            self.app.members.bulk_change(BulkChange(party_ids=(self.ids[name],), **command))
+            version = self.app.members.member(self.ids[name]).version
+            self.app.members.edit_member(EditMember(party_id=self.ids[name], version=version, **command))
 
     @rule(name=NAMES, rate=RATES, agrees=st.booleans())
     def change_rate(self, name: str, rate: str, agrees: bool) -> None:
@@ -158,8 +159,7 @@ class SeasonMachine(RuleBasedStateMachine):
     @rule(name=NAMES, agrees=st.booleans())
     def change_activity(self, name: str, agrees: bool) -> None:
         has_piano = not self.model.records[name].has_piano
-        key = "add_activity_ids" if has_piano else "remove_activity_ids"
-        self.change_record(name, agrees, {key: self.piano_ids}, has_piano=has_piano)
+        self.change_record(name, agrees, {"activity_ids": self.piano_ids if has_piano else ()}, has_piano=has_piano)
 
     @rule(name=NAMES, agrees=st.booleans())
     def change_household(self, name: str, agrees: bool) -> None:
@@ -251,6 +251,7 @@ class SeasonMachine(RuleBasedStateMachine):
 
 @pytest.mark.slow
 def test_the_program_agrees_with_the_model_over_several_seasons(tmp_path_factory: pytest.TempPathFactory) -> None:
+    # Shrinking would replay hundreds of files; the printed steps are short enough to read.
     options = settings(
         max_examples=12,
         stateful_step_count=25,

@@ -96,6 +96,7 @@ from secretariat.features.dues.commands import (
     RecordDebtorNote,
     RecordHeadcounts,
     RecordPayment,
+    SetDiscount,
     SimulateScale,
     StartSeason,
 )
@@ -1083,8 +1084,9 @@ BLIND = {
     SimulateScale,
     # Sets a season's whole list of rates, once a year: of two people who do so at once, the last one wins.
     StartSeason,
-    # Tells one enrolment whole; a due that was paid or called meanwhile is asked about.
+    # Tell one enrolment or discount whole; a due that was paid or called meanwhile is asked about.
     ChangeEnrolment,
+    SetDiscount,
 }
 
 

@@ -78,6 +78,15 @@ class StartSeason:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class SetDiscount:
+    """Give members a discount, or remove theirs with None, from the season that starts in ``year`` on."""
+
+    party_ids: tuple[int, ...]
+    discount: Discount | None
+    year: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ChangeEnrolment:
     """Replace a member's rate, activities and discount for the season that starts in ``year``."""
 

@@ -491,7 +491,6 @@ class BulkChange:
     reason: str = ""
     custom_field: str = ""
     custom_value: str | float | bool | None = None
-    discount: Discount | Unchanged | None = UNCHANGED  # None removes it
     add_activity_ids: tuple[int, ...] = ()
     remove_activity_ids: tuple[int, ...] = ()
 

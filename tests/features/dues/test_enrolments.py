@@ -20,8 +20,10 @@ from secretariat.features.dues.commands import (
     AdjustDue,
     CallDues,
     CancelDue,
+    ChangeEnrolment,
     RecordPayment,
     SaveScale,
+    SetDiscount,
     SimulateScale,
     StartSeason,
 )
@@ -36,7 +38,7 @@ from secretariat.features.members.commands import BulkChange, ChangeState
 from secretariat.features.members.rules import State
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.merge.commands import MergeRecords
-from tests.helpers.club import CHOIR_RATES, create_club
+from tests.helpers.club import CHOIR_RATES, create_club, give_discount
 from tests.helpers.families import add_person
 
 PAID, LATE = DuesStatus.UP_TO_DATE, DuesStatus.LATE
@@ -402,8 +404,8 @@ def test_the_holders_discount_takes_the_rate_and_each_discount_its_own_activitie
     app: Application, rates: dict[str, int], piano: int
 ) -> None:
     michel, annie = add_couple(app, rates)
-    app.members.bulk_change(BulkChange(party_ids=(michel,), discount=Discount(percent=20)))
-    app.members.bulk_change(BulkChange(party_ids=(annie,), discount=Discount(amount=Decimal(30), year=2026)))
+    give_discount(app, michel, Discount(percent=20))
+    give_discount(app, annie, Discount(amount=Decimal(30), year=2026))
     assert amounts(app, annie) == {2026: 52}
     app.members.bulk_change(BulkChange(party_ids=(annie,), add_activity_ids=(piano,)))
     app.dues.enrol([michel], 2027, with_household=False)
@@ -415,7 +417,7 @@ def test_the_holders_discount_takes_the_rate_and_each_discount_its_own_activitie
 def test_a_one_season_discount_put_off_goes_to_the_next_season(app: Application, rates: dict[str, int]) -> None:
     anne = add_person(app, "Anne Roy")
     mark_paid(app, anne)
-    app.members.bulk_change(BulkChange(party_ids=(anne,), discount=Discount(percent=50, year=2026)))
+    give_discount(app, anne, Discount(percent=50, year=2026))
     app.dues.enrol([anne], 2027)
     assert amounts(app, anne) == {2026: 40, 2027: 20}
 
@@ -537,3 +539,12 @@ def test_an_activity_ends_with_a_season_unless_somebody_is_enrolled_for_it(app: 
     with pytest.raises(ValidationError) as error:
         app.dues.save_activities(wrong)
     assert set(error.value.errors) == {"activities.0", "activities.1", "activities.2"}
+
+
+def test_a_discount_that_only_the_enrolment_has_can_be_removed(app: Application, rates: dict[str, int]) -> None:
+    anne = add_person(app, "Anne Roy")
+    half = Discount(percent=50)
+    app.dues.change_enrolment(ChangeEnrolment(party_id=anne, year=2026, category_id=rates["Normal"], discount=half))
+    assert debts(app) == {"Anne Roy": 20}
+    app.dues.set_discount(SetDiscount(party_ids=(anne,), discount=None, year=2026))
+    assert debts(app) == {"Anne Roy": 40}

@@ -26,11 +26,10 @@ from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import PendingMessage
 from secretariat.features.mail.rules import StaleReason
 from secretariat.features.mail.stale_mail import find_stale_reason
-from secretariat.features.members.commands import BulkChange
 from secretariat.features.members.rules import Channel
 from secretariat.features.members.rules.discounts import Discount
 from tests.helpers.backdating import on_day
-from tests.helpers.club import CHOIR_RATES, create_club
+from tests.helpers.club import CHOIR_RATES, create_club, give_discount
 from tests.helpers.families import SENDER, add_person
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.dues_letters_sample import record_sent_letter
@@ -137,7 +136,7 @@ def test_a_later_change_is_not_taken_for_the_reduction_that_a_discount_beat(app:
     anne = add_person(app, "Anne Petit", joined_on=app.today, discount=Discount(percent=25))
     app.dues.call_dues(copy_fields(CallDues, app.dues.campaign_draft()))
     with answering(lambda _question: True):
-        app.members.bulk_change(BulkChange(party_ids=(anne,), discount=Discount(percent=50)))
+        give_discount(app, anne, Discount(percent=50))
     (due,) = app.dues.member_dues(anne)
     assert (due.called, due.reduction_percent, due.reduction) == (20, 10, "")
 

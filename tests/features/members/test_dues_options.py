@@ -11,7 +11,7 @@ from secretariat.features.members.commands import AddMember, BulkChange, EditMem
 from secretariat.features.members.models import Activity
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.discounts import Discount
-from tests.helpers.club import create_club
+from tests.helpers.club import create_club, give_discount
 from tests.helpers.families import add_person
 
 
@@ -51,12 +51,11 @@ def test_discount_for_one_season_leaves_the_record_after_it(app: Application, pi
 
 
 def test_bulk_change_counts_only_the_members_whose_options_differ(app: Application, piano: int) -> None:
-    discount = Discount(percent=10)
-    party_ids = (add_pupil(app, activity_ids=(piano,), discount=discount), add_person(app, "Tom Petit"))
-    command = BulkChange(party_ids=party_ids, discount=discount, add_activity_ids=(piano,))
-    assert [line.changed_count for line in app.members.preview_bulk_change(command).lines] == [1, 1]
+    party_ids = (add_pupil(app, activity_ids=(piano,)), add_person(app, "Tom Petit"))
+    command = BulkChange(party_ids=party_ids, add_activity_ids=(piano,))
+    assert [line.changed_count for line in app.members.preview_bulk_change(command).lines] == [1]
     assert app.members.bulk_change(command) == 1
-    assert app.members.member(party_ids[1]).discount == discount
+    assert list(app.members.member(party_ids[1]).activity_ids) == [piano]
     assert app.members.bulk_change(BulkChange(party_ids=party_ids, remove_activity_ids=(piano,))) == 2
 
 
@@ -71,7 +70,9 @@ def test_member_with_an_activity_and_a_discount_can_be_deleted(app: Application,
 def test_history_names_the_activity_and_the_discounts(app: Application, piano: int) -> None:
     party_id = add_pupil(app, activity_ids=(piano,), discount=Discount(amount=Decimal(5)))
     discount = Discount(percent=10, reason="Bureau", year=2026)
-    app.members.bulk_change(BulkChange(party_ids=(party_id,), discount=discount, remove_activity_ids=(piano,)))
+    app.members.edit_member(
+        EditMember(party_id=party_id, version=app.members.member(party_id).version, discount=discount, activity_ids=())
+    )
     assert [" ".join(line.split()) for line in app.overview.detail(party_id).history[0].details] == [
         "Réduction retirée : 5,00 €",
         "Réduction ajoutée : 10 % (Bureau, 2026-2027 seulement)",
@@ -82,6 +83,6 @@ def test_history_names_the_activity_and_the_discounts(app: Application, piano: i
 def test_lasting_discount_limited_to_this_season_leaves_the_next_seasons_due(app: Application, piano: int) -> None:
     party_id = add_pupil(app, discount=Discount(percent=50))
     app.dues.enrol([party_id], 2027)
-    app.members.bulk_change(BulkChange(party_ids=(party_id,), discount=Discount(percent=50, year=2026)))
+    give_discount(app, party_id, Discount(percent=50, year=2026))
     dues = app.overview.detail(party_id, date(2027, 9, 1)).dues
     assert {due.year: due.called for due in dues} == {2026: 20, 2027: 40}

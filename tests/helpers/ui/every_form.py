@@ -91,7 +91,6 @@ from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui import status_and_headcount_dialogs
 from secretariat.features.member_directory.ui.bulk_edit_dialogs import (
     AdmissionDialog,
-    BulkDiscountDialog,
     BulkEditDialog,
 )
 from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
@@ -446,7 +445,6 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         ),
         (AdmissionDialog, admission),
         (BulkEditDialog._build_form, of_many),
-        (BulkDiscountDialog, lambda window: BulkDiscountDialog(get_members_page(window), [company(window)]).begin()),
     ],
     "members, guardian and departure": [
         (open_guardian_dialog, edit_a_person_who_is_no_member),

@@ -28,7 +28,8 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_gift_form,
     build_refund_form,
 )
-from secretariat.features.dues.ui.enrolment_forms import open_discount_dialog, open_enrolment_dialog
+from secretariat.features.dues.ui.enrolment_forms import open_enrolment_dialog
+from secretariat.features.dues.ui.shared.discount_dialog import open_discount_dialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.events.commands.tickets import RecordTicketPayment
 from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_payment_form

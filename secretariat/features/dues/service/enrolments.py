@@ -14,7 +14,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import has_automatic_dues
 from secretariat.features.association.rules.quorum_and_statutory_dates import MembershipPeriod
-from secretariat.features.dues.commands import ChangeEnrolment
+from secretariat.features.dues.commands import ChangeEnrolment, SetDiscount
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.due_balances import load_due_rows
@@ -29,9 +29,10 @@ from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.dues.service.rates import load_season_to_price
+from secretariat.features.dues.service.record_following import follow_discounts
 from secretariat.features.dues.service.repricing import DuesChange, Repricing, format_changes
 from secretariat.features.members.models import Category, Party
-from secretariat.features.members.mutations.dues_options import check_discount
+from secretariat.features.members.mutations.dues_options import check_discount, set_discount
 
 
 class NobodyToEnrolError(UserError):
@@ -133,6 +134,18 @@ class EnrolmentActions(BaseService):
             repricing.edit(changed)
             if repricing.apply(partial(_confirm_change, season)):
                 raise UserError(N_("The {season} due is unchanged."), season=season)
+
+    def set_discount(self, command: SetDiscount) -> None:
+        """Write a discount on members' records and enrolments; the user is asked about protected dues.
+
+        Raises ``ValidationError`` for a wrong discount.
+        """
+        label = N_("Discount saved") if command.discount else N_("Discount removed")
+        with self._store.write(label) as unit:
+            for party_id in command.party_ids:
+                set_discount(unit, unit.get(Party, party_id).id, command.discount)
+            unit.find_permission()  # whoever may edit a record may do this: the dues only follow
+            follow_discounts(unit, command.party_ids, command.year)
 
     def activities(self, year: int | None = None) -> tuple[PricedActivity, ...]:
         """Load the activities offered in a season, with their prices."""

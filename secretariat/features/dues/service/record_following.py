@@ -1,6 +1,6 @@
 """Enrol new members, and let the enrolments of seasons that are not over follow changes to the members' records."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -74,6 +74,15 @@ def follow_record_changes(
     session.flush()
     session.info[_FOLLOWED_COUNT] = len(unit.row_changes)
     return refused
+
+
+def follow_discounts(unit: WriteUnit, party_ids: Collection[int], year: int) -> None:
+    """Give enrolments from a season on the discount of their records, even if the records already had it."""
+    changes = RecordChanges(discounts=dict.fromkeys(party_ids))
+    for open_year in list_open_years(unit.session, load_today(unit)):
+        if open_year >= year:
+            _follow_edits(unit, open_year, changes, None)
+    unit.session.info[_FOLLOWED_COUNT] = len(unit.row_changes)
 
 
 def follow_merge(unit: WriteUnit, kept_id: int) -> None:

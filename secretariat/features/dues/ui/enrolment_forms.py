@@ -1,17 +1,13 @@
-"""Open the dialogs that change one season's enrolment, and the discount of several members."""
+"""Open the dialog that changes one season's enrolment."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import Any
 
-from PySide6.QtCore import QSize
-
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _
 from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import ChangeEnrolment
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow
-from secretariat.features.members.commands import BulkChange
 from secretariat.features.members.ui.shared.dues_option_fields import ActivitiesField, DiscountField
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
@@ -50,23 +46,3 @@ def open_enrolment_dialog(page: Page, season: SeasonList, member: SeasonMemberRo
         send=page.context.opened.dues.change_enrolment,
         draft_name=f"enrolment:{season.year}:{member.id}",
     ).begin(initial)
-
-
-def open_discount_dialog(page: Page, season: SeasonList, members: Sequence[SeasonMemberRow]) -> None:
-    """Open the dialog that writes one discount on the records of members."""
-    party_ids = tuple(member.id for member in members)
-    form = FormWidget()
-    discount = DiscountField(season.period, get_currency(season.currency))
-    discount.duration.set_value(season.year)
-    has_discount = any(member.discount for member in members)
-    form.add("discount", _("Discount"), discount, help=_("Leave empty to remove the discount.") if has_discount else "")
-    FormDialog(
-        page,
-        form,
-        title=ngettext("Discount for {name}", "Discount for {count} members", len(members), name=members[0].name),
-        verb=_("Save"),
-        size=QSize(680, 280),
-        make=lambda _values: BulkChange(party_ids=party_ids, discount=discount.checked_value()),
-        send=page.context.opened.members.bulk_change,
-        draft_name=f"season-discount:{season.year}:{hash(party_ids)}",
-    ).begin({})

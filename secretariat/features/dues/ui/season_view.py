@@ -42,7 +42,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     get_single_row,
     submit_due_command,
 )
-from secretariat.features.dues.ui.enrolment_forms import open_discount_dialog, open_enrolment_dialog
+from secretariat.features.dues.ui.enrolment_forms import open_enrolment_dialog
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
 from secretariat.features.dues.ui.rates_view import open_new_season_dialog
 from secretariat.features.dues.ui.season_card import SeasonCard
@@ -53,6 +53,7 @@ from secretariat.features.dues.ui.season_columns import (
     build_season_columns,
     build_season_filters,
 )
+from secretariat.features.dues.ui.shared.discount_dialog import open_discount_dialog
 from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView
 from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
@@ -509,11 +510,11 @@ class SeasonView(QWidget):
     def _change_enrolment(self, member: SeasonMemberRow) -> None:
         open_enrolment_dialog(self._page, self.season, member)
 
-    @needs(Permission.MONEY)
+    @needs(Permission.COMMON)
     def give_discount(self) -> None:
         """Open the dialog that gives a discount to the selected members."""
         if members := self._get_selection(_("Select the members to change first.")):
-            open_discount_dialog(self._page, self.season, members)
+            open_discount_dialog(self._page, members, self.season.period, self.season.currency)
 
     # The side panel
 

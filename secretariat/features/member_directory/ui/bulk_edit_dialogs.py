@@ -14,7 +14,6 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_short_date
-from secretariat.core.money import get_currency
 from secretariat.features.meetings.rows import MeetingRow
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.member_directory.member_display_status import is_state_offered
@@ -24,7 +23,6 @@ from secretariat.features.members.commands import AdmitMembers, BulkChange
 from secretariat.features.members.rows import AdmissionSummary, BulkSummary
 from secretariat.features.members.rules import CHANNEL_LABELS, STATE_LABELS, Channel, State, get_category_title
 from secretariat.features.members.ui.shared.code_and_picker_fields import build_extra_field_widget
-from secretariat.features.members.ui.shared.dues_option_fields import DiscountField
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
@@ -256,51 +254,6 @@ class BulkEditDialog(BulkCommandDialog):
         self.summary.set_result("info" if summary.changed_count else "neutral", title, "\n".join(lines))
         self.submit_button.setText(ngettext("Change {count} member", "Change {count} members", summary.changed_count))
         self.submit_button.setEnabled(bool(summary.changed_count))
-
-
-class BulkDiscountDialog(BulkCommandDialog):
-    """Give the same discount to one or more members, or remove theirs."""
-
-    def __init__(self, page: BaseMembersPage, rows: Sequence[MemberRow]) -> None:
-        title = ngettext("Discount for {name}", "Discount for {count} members", len(rows), name=rows[0].name)
-        super().__init__(page, rows, title, "", QSize(680, 320))
-        self._field = DiscountField(page.setting.season, get_currency(page.setting.currency))
-        self._discounts = {row.discount for row in rows}
-        form = FormWidget()
-        help_text = _("Leave empty to remove the discount.") if any(self._discounts) else ""
-        form.add("discount", _("Discount"), self._field, help=help_text)
-        self.set_up_form(form, _("Save"), page.app.members.preview_bulk_change, page.app.members.bulk_change)
-        fill_layout(self.body, form, self.summary, None)
-
-    def begin(self) -> Self:
-        """Open the dialog, on the members' discount if they all have the same."""
-        shared = next(iter(self._discounts)) if len(self._discounts) == 1 else None
-        self.form.set_values({"discount": shared})
-        self.enable_draft(self.page.context.drafts, f"discount:{hash(self.ids)}", self.form)
-        self.open()
-        self.form.focus("discount")
-        self.refresh_preview()
-        return self
-
-    def build_command(self) -> BulkChange:
-        try:
-            return BulkChange(party_ids=self.ids, discount=self._field.checked_value())
-        except UserError as error:
-            raise ValidationError({"discount": error}) from error
-
-    def show_preview(self, summary: BulkSummary) -> None:
-        """Say how many members get the discount or lose theirs."""
-        count = summary.changed_count
-        if not count:
-            text = _("No change")
-        elif self._field.value() is None:
-            text = ngettext(
-                "{count} member will lose the discount.", "{count} members will lose their discount.", count
-            )
-        else:
-            text = ngettext("{count} member will get this discount.", "{count} members will get this discount.", count)
-        self.summary.set_result("info" if count else "neutral", text)
-        self.submit_button.setEnabled(bool(count))
 
 
 def _build_combo(options: Sequence[tuple[Any, str]]) -> QWidget:

@@ -259,9 +259,9 @@ class MemberActions(QObject):
     @needs(Permission.COMMON)
     def set_discount(self, rows: Sequence[MemberRow]) -> None:
         """Open the dialog that sets or removes the discount of these members."""
-        from secretariat.features.member_directory.ui.bulk_edit_dialogs import BulkDiscountDialog
+        from secretariat.features.dues.ui.shared.discount_dialog import open_discount_dialog
 
-        BulkDiscountDialog(self.page, rows).begin()
+        open_discount_dialog(self.page, rows, self.page.setting.season, self.page.setting.currency)
 
     @needs(Permission.COMMON)
     def change_custom_field(self) -> None:

@@ -10,7 +10,7 @@ from secretariat.core.field_copying_and_validation import UNCHANGED, Unchanged
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.features.association.queries import load_currency, load_member_kind
+from secretariat.features.association.queries import load_member_kind
 from secretariat.features.members.commands import AdmitMembers, BulkChange
 from secretariat.features.members.models import (
     Activity,
@@ -22,15 +22,14 @@ from secretariat.features.members.models import (
     PartyDomain,
 )
 from secretariat.features.members.mutations.bulk_insert import get_or_create_domain_ids
-from secretariat.features.members.mutations.dues_options import set_activities, set_discount
+from secretariat.features.members.mutations.dues_options import set_activities
 from secretariat.features.members.mutations.edit_member import set_departement
 from secretariat.features.members.mutations.membership_states import change_membership_state
-from secretariat.features.members.queries.dues_options import load_discounts, load_member_activity_ids
+from secretariat.features.members.queries.dues_options import load_member_activity_ids
 from secretariat.features.members.rows import AdmissionSummary, BulkLine, BulkSummary
 from secretariat.features.members.rules import ENDED, TRANSITIONS, State, adapt_state_to_kind, get_category_title
 from secretariat.features.members.rules.errors import WrongStateError
 from secretariat.features.members.rules.extra_fields import format_extra_value
-from secretariat.features.members.text import format_discount
 
 WAITING = frozenset({State.PROSPECT, State.CANDIDATE})
 _MAX_LISTED_NAMES = 5
@@ -154,11 +153,6 @@ def summarize_bulk_change(unit: ReadUnit, command: BulkChange) -> BulkSummary:
     for name in command.remove_domains:
         differs = [party.id for party, _membership in members if normalize(name) in tags.get(party.id, {})]
         add_line("remove_domains", _("Domain removed"), name, differs)
-    if not isinstance(command.discount, Unchanged):
-        discounts = load_discounts(unit.session)
-        differs = [party.id for party, _membership in members if discounts.get(party.id) != command.discount]
-        text = format_discount(command.discount, load_currency(unit.session))
-        add_line("discount", _("Discount"), text or _("No discount"), differs)
     taken = load_member_activity_ids(unit.session)
     for activity_id in command.add_activity_ids:
         differs = [party.id for party, _membership in members if activity_id not in taken.get(party.id, ())]
@@ -181,7 +175,7 @@ def apply_bulk_change(unit: WriteUnit, command: BulkChange, today: date) -> int:
     ids = get_or_create_domain_ids(unit, command.add_domains)
     added = {normalize(name): ids[normalize(name)] for name in command.add_domains if name.strip()}
     removed = {normalize(name) for name in command.remove_domains}
-    changed = _change_dues_options(unit, command, [party.id for party, _membership in members])
+    changed = _change_activities(unit, command, [party.id for party, _membership in members])
     for party, membership in members:
         before = (membership.category_id, membership.college_id, party.channel, party.departement, membership.state)
         if not isinstance(command.category_id, Unchanged):
@@ -220,15 +214,11 @@ def apply_bulk_change(unit: WriteUnit, command: BulkChange, today: date) -> int:
     return len(changed)
 
 
-def _change_dues_options(unit: WriteUnit, command: BulkChange, party_ids: Sequence[int]) -> set[int]:
-    """Apply the discount and the activities of a bulk change, and return the ids of the members who changed."""
-    discounts = load_discounts(unit.session)
+def _change_activities(unit: WriteUnit, command: BulkChange, party_ids: Sequence[int]) -> set[int]:
+    """Apply the activities of a bulk change, and return the ids of the members who changed."""
     taken = load_member_activity_ids(unit.session)
     changed = set()
     for party_id in party_ids:
-        if not isinstance(command.discount, Unchanged) and discounts.get(party_id) != command.discount:
-            set_discount(unit, party_id, command.discount)
-            changed.add(party_id)
         before = taken.get(party_id, set())
         after = before.union(command.add_activity_ids).difference(command.remove_activity_ids)
         if after != before:

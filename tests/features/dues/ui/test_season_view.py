@@ -311,7 +311,7 @@ def test_an_enrolment_takes_an_activity_and_the_list_filters_on_it(club: Club) -
     assert list(club.statuses()) == list(RATES)
 
 
-def test_a_discount_is_proposed_for_the_season_on_screen_only(club: Club) -> None:
+def test_a_lasting_discount_given_on_next_seasons_list_leaves_this_season_alone(club: Club) -> None:
     club.open_next_season()
     club.choose_action("Alice", "Réduction…")
     dialog = club.page.findChild(FormDialog)

@@ -116,7 +116,6 @@ def test_a_discount_given_to_ticked_members_is_kept_next_season(club: Club) -> N
     club.page.actions_.set_discount(club.page.view.selected_rows())
     dialog = QApplication.activeModalWidget()
     dialog.form.fields["discount"].control.number.setText("10")
-    dialog.refresh_preview()
     club.submit_dialog()
     assert len(club.questions) == 1
     club.open_in_september(2027)

@@ -29,7 +29,7 @@ from secretariat.features.members.rules import AddressKind, PartyKind
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.shell.main_window import MainWindow
-from tests.helpers.club import create_club
+from tests.helpers.club import create_club, give_discount
 from tests.helpers.ui.windows import home, settle, window  # noqa: F401
 
 COMPANY_WORDS = (
@@ -270,7 +270,7 @@ def test_a_discount_given_elsewhere_during_an_edit_is_shown_as_a_conflict(club: 
     editor = open_form(club, "Zoé")
     editor.form.fields["discount"].control.set_value(Discount(percent=15))
     with RetryableOperation(device="Autre poste").activate():
-        club.app.members.bulk_change(BulkChange(party_ids=(find_row(club, "Zoé").id,), discount=Discount(percent=50)))
+        give_discount(club.app, find_row(club, "Zoé").id, Discount(percent=50))
     editor.submit()
     wait(club)
     dialog = find_dialog(club, MemberConflictDialog)
