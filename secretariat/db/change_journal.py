@@ -9,7 +9,20 @@ from datetime import date, datetime, time
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import Boolean, Column, ForeignKey, Index, Integer, LargeBinary, String, Table, Text, func, select
+from sqlalchemy import (
+    Boolean,
+    Column,
+    ColumnElement,
+    ForeignKey,
+    Index,
+    Integer,
+    LargeBinary,
+    String,
+    Table,
+    Text,
+    func,
+    select,
+)
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
@@ -123,7 +136,7 @@ def to_journal_value(value: Any) -> Any:
     return str(value)
 
 
-def from_journal_value(column: Column[Any], value: Any) -> Any:
+def from_journal_value(column: ColumnElement[Any], value: Any) -> Any:
     """Convert a JSON value from the journal back to the column's Python type."""
     if value is None or isinstance(value, (list, dict)):
         return value

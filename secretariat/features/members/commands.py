@@ -502,7 +502,7 @@ class BulkChange:
         if not isinstance(self.state, Unchanged):
             check.require("since", N_("Enter the start date of the new status."))
             check_decision(check, self.state, self.decided_by, self.reason)
-        changes = (self.category_id, self.college_id, self.channel, self.departement, self.state, self.discount)
+        changes = (self.category_id, self.college_id, self.channel, self.departement, self.state)
         lists = (self.add_domains, self.remove_domains, self.add_activity_ids, self.remove_activity_ids)
         if all(value is UNCHANGED for value in changes) and not any(lists) and not self.custom_field:
             check.add_error("category_id", N_("Choose at least one field to change."))
