@@ -14,7 +14,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues.commands import AssignPayment, CancelPayment, RecordPayment
-from secretariat.features.dues.queries.full_payment import FullPaymentChoices
+from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices
 from secretariat.features.dues.service.payments import OverpaidError
 from secretariat.features.finance.rules import PaymentMethod, PaymentReversal
 from tests.helpers.club import CHOIR_RATES

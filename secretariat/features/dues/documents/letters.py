@@ -17,9 +17,9 @@ from secretariat.features.dues.documents import (
     build_payments_table,
     join_due_references,
 )
-from secretariat.features.dues.queries.season_prices import PlannedDue
 from secretariat.features.dues.rows import DueRow, Payer
 from secretariat.features.dues.rows.debts import Debtor
+from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rules import MIN_PAYMENT_TERM
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.pricing import Enrollee

@@ -1,7 +1,7 @@
 """Compute what enrolling members would cost, without writing: for a call, a renewal or a payment."""
 
-from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Collection, Hashable, Iterable, Iterator, Sequence
+from dataclasses import replace
 from decimal import Decimal
 
 from sqlalchemy import ColumnElement, select
@@ -19,57 +19,15 @@ from secretariat.features.dues.queries.enrolments import (
     load_later_joiner_ids,
     load_members,
 )
-from secretariat.features.dues.queries.season_prices import PlannedDue, SeasonPrices, SeasonTerms, load_season_terms
-from secretariat.features.dues.rows import CampaignPreview, DuesTotal, UncallableMember
+from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
+from secretariat.features.dues.rows import UncallableMember
+from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue, SeasonTerms
 from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.models import HouseholdMember, Membership, Party
 from secretariat.features.members.queries.dues_options import load_discounts, load_member_activity_ids
 from secretariat.features.members.rules import State
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class EnrolmentPlan:
-    """Hold the dues to create, sorted by member name, those who would pay nothing, and those without a price.
-
-    For members without a headcount, ``by_price`` gives the possible dues by (party id, bracket price).
-    """
-
-    terms: SeasonTerms
-    currency: str
-    dues: tuple[PlannedDue, ...] = ()
-    free: tuple[PlannedDue, ...] = ()
-    left_out: tuple[UncallableMember, ...] = ()
-    unpriced: tuple[Enrollee, ...] = ()  # the same members as ``left_out``
-    by_price: Mapping[tuple[int, Decimal], PlannedDue] = field(default_factory=dict)
-
-    @property
-    def by_party(self) -> dict[int, PlannedDue]:
-        """Return the plan of each member who has a price, free ones included; a household's members share one."""
-        return {party_id: due for due in (*self.dues, *self.free) for party_id in due.party_ids}
-
-    @property
-    def exempt_ids(self) -> frozenset[int]:
-        return frozenset(party_id for due in self.free for party_id in due.party_ids)
-
-    def build_preview(self) -> CampaignPreview:
-        """Summarise the planned dues as counts and totals, overall and by category."""
-        by_name: dict[str, tuple[Decimal, int]] = {}
-        for due in self.dues:
-            amount, count = by_name.get(due.category, (ZERO, 0))
-            by_name[due.category] = (amount + due.owed, count + 1)
-        taken_off = [due.taken_off for due in self.dues if due.taken_off]
-        return copy_fields(
-            CampaignPreview,
-            self,
-            count=len(self.dues),
-            exempt_count=len(self.exempt_ids),
-            total=sum((due.owed for due in self.dues), ZERO),
-            reductions=DuesTotal(amount=sum(taken_off, ZERO), count=len(taken_off)),
-            reduced_count=sum(due.amount < due.full_amount for due in self.dues),
-            by_category={name: DuesTotal(amount=amount, count=count) for name, (amount, count) in by_name.items()},
-        )
 
 
 def plan_enrolments(

@@ -1,7 +1,6 @@
 """Load the dues that do not exist yet, and that a payment would create by enrolling its member."""
 
 from collections.abc import Collection, Iterable
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
@@ -12,7 +11,8 @@ from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues.queries.enrolment_plan import load_renewals, plan_enrolments
 from secretariat.features.dues.queries.rates import find_open_next_season, load_period
-from secretariat.features.dues.queries.season_prices import PlannedDue, load_season_terms
+from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, PlannedDue
 from secretariat.features.dues.rules import Charge
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, PaymentSeason
 from secretariat.features.finance.models import Split
@@ -21,17 +21,6 @@ from secretariat.features.finance.queries.receivable_balances import load_amount
 from secretariat.features.finance.rules import ZERO
 
 _YEAR_FACTOR = 10_000
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ExpectedDue:
-    """Hold a planned due as a charge with a negative id, on which the credit that enrolling uses counts as paid.
-
-    For those who join their household's due, the charge includes what is left to pay on it.
-    """
-
-    plan: PlannedDue
-    charge: Charge
 
 
 def decode_expected_id(charge_id: int) -> tuple[int, int]:

@@ -1,7 +1,6 @@
 """Compute what « A payé » would record for some members, without writing."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterator, Sequence
 from datetime import date
 from decimal import Decimal
 
@@ -10,54 +9,16 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
-from secretariat.features.dues.queries.expected_dues import ExpectedDue, load_expected_dues, price_expected_dues
+from secretariat.features.dues.queries.expected_dues import load_expected_dues, price_expected_dues
 from secretariat.features.dues.queries.payments_and_credits import load_open_charges
 from secretariat.features.dues.queries.rates import load_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, FullPaymentChoices, FullPaymentPlan
 from secretariat.features.dues.rules import Charge, apply_allocations
 from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.finance.queries.allocations import load_held_amounts
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.models import HouseholdMember, Party
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class FullPaymentChoices:
-    """Hold the housemates whom the user unticked and the earlier seasons whose debts she ticked.
-
-    Those who share a household rate are renewed together; ``with_housemates`` adds those who have their own rate.
-    With ``for_debts``, all that is owed today is paid, whatever its season, and nobody is enrolled.
-    """
-
-    left_out_ids: frozenset[int] = frozenset()
-    debt_years: frozenset[int] = frozenset()
-    with_housemates: bool = False
-    for_debts: bool = False
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class FullPaymentPlan:
-    """Hold the payments and enrolments to record, and what the user may tick or untick."""
-
-    charges: Mapping[int, Sequence[Charge]]  # by payer; a household's due is under one of its members
-    renewals: Sequence[ExpectedDue]
-    names: Mapping[int, str]  # of the chosen members who are concerned, by party id
-    housemates: Mapping[int, str]  # who can be renewed with them, ticked or not
-    debts: Mapping[int, Decimal]  # by earlier season, ticked or not
-    labels: Mapping[int, str]  # of the seasons, by year
-    currency: str
-
-    @property
-    def total(self) -> Decimal:
-        return sum((charge.balance for charges in self.charges.values() for charge in charges), ZERO)
-
-    @property
-    def credit_used(self) -> Decimal:
-        return sum((due.charge.paid for due in self.renewals), ZERO)
-
-    @property
-    def years(self) -> list[int]:
-        return sorted({charge.year for charges in self.charges.values() for charge in charges})
 
 
 def plan_full_payment(

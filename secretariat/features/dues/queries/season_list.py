@@ -30,9 +30,10 @@ from secretariat.features.dues.queries.rates import (
     load_period,
     load_season,
 )
-from secretariat.features.dues.queries.season_prices import PlannedDue, SeasonPrices, SeasonTerms, load_season_terms
+from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.queries.seasons import load_season_draft
 from secretariat.features.dues.rows import DueRow, DuesTotal
+from secretariat.features.dues.rows.enrolment_plans import PlannedDue, SeasonTerms
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow, SeasonTotals, SeasonTotalsCalculator
 from secretariat.features.dues.rules.season_change import is_ending
 from secretariat.features.finance.models import Payment

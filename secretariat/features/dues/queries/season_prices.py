@@ -1,7 +1,7 @@
 """Load the terms and the prices of a season, and price dues with them."""
 
 from collections.abc import Hashable, Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
@@ -23,6 +23,7 @@ from secretariat.features.dues.queries.rates import (
     load_season,
 )
 from secretariat.features.dues.queries.scales import load_scale_lines, load_scale_reductions
+from secretariat.features.dues.rows.enrolment_plans import PlannedDue, SeasonTerms
 from secretariat.features.dues.rules import MIN_PAYMENT_TERM, DuesOrigin, Prorata
 from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
 from secretariat.features.dues.rules.reductions import ReductionCriteria, compute_group_ranks, find_best_reduction
@@ -31,29 +32,6 @@ from secretariat.features.finance.queries.allocations import load_credits
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.rules import PartyKind, State
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SeasonTerms:
-    """Hold the dates, scale and prorata with which members are enrolled for the season that starts in ``year``."""
-
-    year: int
-    label: str
-    starts_on: date
-    ends_on: date
-    called_on: date
-    due_on: date
-    scale_id: int | None
-    prorata: Prorata
-    origin: DuesOrigin
-    today: date
-    is_closed: bool = False
-    last_day_to_pay: date | None = None  # a club's first day, or the due date of the call; None before a call
-
-    @property
-    def priced_on(self) -> date:
-        """Return the date of the headcounts and ages that count."""
-        return self.called_on if self.origin is DuesOrigin.CALL else self.today
 
 
 def load_season_terms(session: Session, today: date, year: int | None = None, on: date | None = None) -> SeasonTerms:
@@ -94,50 +72,6 @@ def load_season_terms(session: Session, today: date, year: int | None = None, on
         prorata=campaign.prorata,
         last_day_to_pay=max(campaign.due_on, campaign.starts_on),
     )
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class PlannedDue:
-    """Hold what enrolling one member, or those who share a household rate, would cost.
-
-    The scale's rule named ``reduction`` deducts ``taken_off`` from ``amount``. With ``due_id``, the enrollees join
-    their household's existing due and ``amount`` is what they add to it.
-    """
-
-    enrollees: tuple[Enrollee, ...]
-    holder: Enrollee
-    year: int
-    label: str
-    category: str
-    headcount: int | None
-    bracket: str
-    full_amount: Decimal
-    amount: Decimal
-    starts_on: date
-    ends_on: date
-    due_on: date
-    reduction: str = ""
-    reduction_percent: int | None = None
-    taken_off: Decimal = ZERO
-    due_id: int | None = None
-
-    @property
-    def party_id(self) -> int:
-        return self.enrollees[0].party_id
-
-    @property
-    def party_ids(self) -> tuple[int, ...]:
-        return tuple(member.party_id for member in self.enrollees)
-
-    @property
-    def owed(self) -> Decimal:
-        return self.amount - self.taken_off
-
-    @property
-    def is_free(self) -> bool:
-        """Return whether nothing is charged even before a discount, in which case no due is created."""
-        has_priced_activity = any(any(member.activities.values()) for member in self.enrollees)
-        return not (self.full_amount or self.amount or has_priced_activity or self.due_id)
 
 
 class SeasonPrices:

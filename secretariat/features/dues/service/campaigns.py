@@ -21,12 +21,11 @@ from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
 from secretariat.features.dues.models import Campaign, Due, Enrolment, Scale
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
-from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan
 from secretariat.features.dues.queries.letter_recipients_and_staleness import load_reminders_stamp
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.queries.season_list import refresh_season_list
-from secretariat.features.dues.queries.season_prices import SeasonTerms
 from secretariat.features.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
+from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
 from secretariat.features.dues.rules import MIN_PAYMENT_TERM, DuesOrigin, Prorata
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
 from secretariat.features.dues.rules.season_change import is_ending

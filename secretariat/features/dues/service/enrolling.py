@@ -13,10 +13,10 @@ from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
-from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan, plan_enrolments
+from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_due_states
 from secretariat.features.dues.queries.rates import load_period
-from secretariat.features.dues.queries.season_prices import SeasonTerms
+from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
 from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.service.due_changes import (

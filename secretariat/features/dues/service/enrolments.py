@@ -18,11 +18,12 @@ from secretariat.features.dues.commands import ChangeEnrolment, SetDiscount
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.due_balances import load_due_rows
-from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan, load_renewals, plan_enrolments
+from secretariat.features.dues.queries.enrolment_plan import load_renewals, plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.rates import find_open_next_season, load_activities, load_period
-from secretariat.features.dues.queries.season_prices import SeasonTerms, load_season_terms
+from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.activities import write_activities

@@ -12,7 +12,8 @@ from secretariat.core.errors import UserError
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import DueState, load_due_states, load_enrollees
-from secretariat.features.dues.queries.season_prices import SeasonPrices, SeasonTerms
+from secretariat.features.dues.queries.season_prices import SeasonPrices
+from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.listed_amounts import PriceFunction, fit_to_amount, remove_discounts
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.service.due_changes import compute_new_total

@@ -32,7 +32,7 @@ from secretariat.features.dues.commands import (
 )
 from secretariat.features.dues.models import Campaign, Due, Enrolment
 from secretariat.features.dues.queries.expected_dues import load_payment_season
-from secretariat.features.dues.queries.full_payment import FullPaymentChoices, FullPaymentPlan, plan_full_payment
+from secretariat.features.dues.queries.full_payment import plan_full_payment
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.other_debts import (
     build_charge,
@@ -44,6 +44,7 @@ from secretariat.features.dues.queries.other_debts import (
 from secretariat.features.dues.queries.payments_and_credits import load_payment_destinations
 from secretariat.features.dues.rows import PaymentDraft
 from secretariat.features.dues.rows.deposit_slips_and_batches import get_payer_key
+from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices, FullPaymentPlan
 from secretariat.features.dues.rules import Charge, OverAllocationError, PaymentSplit, apply_allocations, split_payment
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolment_upkeep import end_enrolments

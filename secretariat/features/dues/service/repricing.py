@@ -17,7 +17,8 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import has_automatic_dues, load_today
 from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.enrolments import MAX_FILTERED_PARTIES, DueState, load_due_states, load_enrollees
-from secretariat.features.dues.queries.season_prices import PlannedDue, SeasonPrices, load_season_terms
+from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
+from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.service.due_adjustment_and_collection import merge_dues

@@ -13,8 +13,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.roles import Permission
-from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan
-from secretariat.features.dues.queries.season_prices import PlannedDue
+from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog

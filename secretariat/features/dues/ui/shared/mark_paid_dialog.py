@@ -17,7 +17,7 @@ from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.roles import Permission
 from secretariat.core.routes import NewPaymentRoute
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.queries.full_payment import FullPaymentChoices, FullPaymentPlan
+from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices, FullPaymentPlan
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.ui.actions import act, submit_form_command
