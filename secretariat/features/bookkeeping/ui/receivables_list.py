@@ -54,7 +54,10 @@ class ReceivablesList(BookList[ReceivableRow]):
 
     def show_book(self) -> None:
         if not self._is_filtered:
-            self.show_rows(self.host.book.owed)
+            # A club's dues for the next season can be paid already, but are not owed before it starts.
+            today = self.context.today()
+            owed = self.host.book.owed
+            self.show_rows([row for row in owed if row.kind is not ReceivableKind.DUE or row.called_on <= today])
 
     def list_filters(self) -> list[tuple[str, str, Callable[[ReceivableRow], bool]]]:
         return [

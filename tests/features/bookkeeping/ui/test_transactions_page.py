@@ -318,3 +318,12 @@ def test_the_foot_sets_an_early_renewal_apart_as_the_report_does(book: BookDrive
             "1 ligne · Recettes : 40 · Dépenses : 15 · Différence : 25 · Reçu d’avance : 40 au début, 0 à la fin"
         )
         assert book.app.finance.report(2027).result == 25
+
+
+def test_dues_of_the_next_season_are_not_to_receive_before_it_starts(book: BookDriver) -> None:
+    add_alice(book)
+    season = book.app.association.period()
+    book.app.dues.enrol(year=season.year + 1)
+    settle(book.window)
+    show_book(book.window, ReceivablesRoute())
+    assert len(book.lines("label")) == 1
