@@ -91,9 +91,9 @@ class _AllocationLine(QWidget):
             )
         )
 
-    def show_allocation(self, part: Decimal, currency: str) -> None:
+    def show_allocation(self, part: Decimal, balance: Decimal, currency: str) -> None:
         """Show the amount allocated to the due and the remaining balance."""
-        rest = self.due.charge.balance - part
+        rest = balance - part
         self.part.setText(format_money(part, currency) if part else "—")
         is_owed = part > 0 or self.due.charge.id > 0  # a season to renew is no debt until it is paid for
         self.rest.setText(format_money(rest, currency) if is_owed else "")
@@ -163,18 +163,33 @@ class AllocationCard(Panel):
         self._amount = amount
         self._update_split()
 
+    def _list_ticked(self) -> list[OpenDue]:
+        """List the ticked dues. Each season to renew comes net of the same credit, which only the first can use."""
+        dues = []
+        used = ZERO
+        for due in (line.due for line in self._lines if line.box.isChecked()):
+            taken = ZERO
+            if due.charge.id < 0:
+                taken = min(used, due.charge.paid)
+                used += due.charge.paid - taken
+            charge = replace(due.charge, paid=due.charge.paid - taken)
+            dues.append(replace(due, charge=charge, expected=due.expected + taken))
+        return dues
+
     def compute_split(self) -> PaymentSplit:
         """Split the payment amount among the ticked dues, oldest first, if possible around held cheques."""
-        dues = [line.due for line in self._lines if line.box.isChecked()]
+        dues = self._list_ticked()
+        # A season that leaves the credit to another is paid last, even if the amount is exactly its own.
+        first_ids = [line.due.charge.id for line in self._lines if line.due in dues]
         charges = [due.charge for due in dues]
         uncovered = apply_allocations(charges, {due.charge.id: due.held for due in dues})
-        splits = [split_payment(self._amount or ZERO, debts) for debts in (uncovered, charges)]
+        splits = [split_payment(self._amount or ZERO, debts, first_ids=first_ids) for debts in (uncovered, charges)]
         return min(splits, key=lambda split: split.rest)
 
     @property
     def expected(self) -> Decimal:
         """Return the amount to suggest for the ticked dues."""
-        return sum((line.due.expected for line in self._lines if line.box.isChecked()), ZERO)
+        return sum((due.expected for due in self._list_ticked()), ZERO)
 
     @property
     def excess(self) -> Decimal:
@@ -185,8 +200,10 @@ class AllocationCard(Panel):
         if self._draft is None:
             return
         split = self.compute_split()
+        ticked = {due.charge.id: due.charge for due in self._list_ticked()}
         for line in self._lines:
-            line.show_allocation(split.parts.get(line.due.charge.id, ZERO), self._draft.currency)
+            charge = ticked.get(line.due.charge.id, line.due.charge)
+            line.show_allocation(split.parts.get(charge.id, ZERO), charge.balance, self._draft.currency)
         self.credit_label.setVisible(split.rest > 0)
         self.gift.setVisible(split.rest > 0)
         gift = _("Gift of {amount}", amount=format_money(split.rest, self._draft.currency))

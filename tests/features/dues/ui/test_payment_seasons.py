@@ -1,12 +1,15 @@
 """Test the season, the housemates and the earlier debts in « A payé » and in the payment panel."""
 
 from collections.abc import Iterator
+from datetime import date
+from decimal import Decimal
 
 import pytest
 from PySide6.QtWidgets import QApplication, QCheckBox, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.ui.context import make_context
@@ -85,3 +88,25 @@ def test_the_panel_pays_the_season_on_screen_and_its_amount_follows_the_ticks(
     panel.submit()
     club.settle()
     assert club.balances(club.paul) == {2026: 40, 2027: 0}
+
+
+@pytest.mark.parametrize(("paid", "left"), [(70, 0), (40, 30)])
+def test_the_panel_deducts_a_credit_from_only_one_of_two_seasons_to_renew(
+    club: ClubWindow, app: Application, paid: int, left: int
+) -> None:
+    app.dues.record_payment(RecordPayment(party_id=club.anne, amount=Decimal(10), paid_on=app.today, keep_credit=True))
+    club.go_to(date(2028, 6, 21))
+    app.dues.enrol([club.paul], 2028)
+    controller = PaymentPanelController(club.context, club.window)
+    panel = controller.panel
+    panel.setParent(club.window)
+    panel.set_today(app.today)
+    controller.begin_entry(club.anne)
+    club.settle()
+    next(box for box in panel.findChildren(QCheckBox) if "2028-2029" in box.accessibleName()).click()
+    assert panel.amount.value() == 70
+    panel.amount.set_value(Decimal(paid))
+    panel.allocation.set_amount(Decimal(paid))
+    panel.submit()
+    club.settle()
+    assert club.balances(club.anne) == {2026: 0, 2027: 0, 2028: left}
