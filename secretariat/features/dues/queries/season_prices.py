@@ -14,7 +14,7 @@ from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency
 from secretariat.features.association.rules.quorum_and_statutory_dates import compute_membership_period
 from secretariat.features.association.rules.settings_and_statute_enums import MembershipYearKind
-from secretariat.features.dues.models import Campaign, Due, Scale
+from secretariat.features.dues.models import Campaign, Due, Enrolment, Scale
 from secretariat.features.dues.queries.rates import (
     find_year_scale,
     get_late_joining,
@@ -100,6 +100,17 @@ class SeasonPrices:
     def _criteria(self) -> dict[int, ReductionCriteria]:
         return load_reduction_criteria(self._session)
 
+    @cached_property
+    def _renewing_ids(self) -> frozenset[int]:
+        """Load the party ids of those who were enrolled for an earlier season and have never left."""
+        unbroken = select(Membership.party_id).group_by(Membership.party_id).having(func.count() == 1)
+        query = select(Enrolment.party_id).where(Enrolment.year < self.terms.year, Enrolment.party_id.in_(unbroken))
+        return frozenset(self._session.scalars(query))
+
+    def is_over_for(self, member: Enrollee) -> bool:
+        """Return whether the season has ended; with rolling years, the member's own."""
+        return self._build_formula(member.joined_on or date.min).ends_on < self.terms.today
+
     def assume_rate(self, category_id: int, name: str, amount: Decimal | None, *, is_per_household: bool) -> None:
         """Add a rate that is not saved yet, for a preview; ``amount`` is None if it has no price."""
         self._rate_names[category_id] = name
@@ -143,8 +154,9 @@ class SeasonPrices:
             rate = charged.full_amount
             bracket = charged.bracket
             percent = charged.reduction_percent
-        amount = formula.compute(rate, enrollees)
-        taken_off = amount - formula.compute(rate, enrollees, percent) if percent else ZERO
+        priced = [self._drop_renewal_date(member) for member in enrollees]
+        amount = formula.compute(rate, priced)
+        taken_off = amount - formula.compute(rate, priced, percent) if percent else ZERO
         due_on = max(self.terms.due_on, formula.starts_on)
         if joined_on > self.terms.today or self.terms.origin is DuesOrigin.AUTOMATIC:
             due_on = max(due_on, joined_on)
@@ -165,6 +177,13 @@ class SeasonPrices:
             reduction_percent=percent,
             taken_off=taken_off,
         )
+
+    def _drop_renewal_date(self, member: Enrollee) -> Enrollee:
+        """Keep late joining for new members: a list may give the day of a renewal as the joining date."""
+        is_late = self.terms.prorata is not Prorata.NONE and (member.joined_on or date.min) > self.terms.starts_on
+        if is_late and member.party_id in self._renewing_ids:
+            return replace(member, joined_on=None)
+        return member
 
     def _build_formula(self, joined_on: date) -> PriceFormula:
         if self._is_rolling and joined_on != date.min:

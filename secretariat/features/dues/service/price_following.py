@@ -47,7 +47,7 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices) -> None:
         return
     repricing = Repricing(unit, terms.year)
     for party_id, member in list(repricing.members.items()):
-        if member.has_left:
+        if member.has_left or prices.is_over_for(member):
             continue
         state = repricing.find_state(party_id)
         follows_rules = has_new_rules and state is not None and not state.is_protected

@@ -15,7 +15,10 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import has_automatic_dues, load_first_unlocked_date, load_today
-from secretariat.features.association.rules.quorum_and_statutory_dates import MembershipPeriod
+from secretariat.features.association.rules.quorum_and_statutory_dates import (
+    MembershipPeriod,
+    compute_membership_period,
+)
 from secretariat.features.association.rules.settings_and_statute_enums import MembershipYearKind
 from secretariat.features.dues.models import ActivityPrice, Campaign, Enrolment
 from secretariat.features.dues.queries.enrolments import CURRENT_STATES, DueState, load_members
@@ -92,7 +95,7 @@ def follow_merge(unit: WriteUnit, kept_id: int) -> None:
         _follow_edits(unit, year, changes, keep_protected)
         # Its household's due may have counted the activities of both records.
         repricing = Repricing(unit, year, [kept_id])
-        if kept_id in repricing.members:
+        if kept_id in repricing.list_running_ids():
             repricing.recompute(kept_id)
             repricing.apply(keep_protected, is_quiet=True)
 
@@ -100,8 +103,15 @@ def follow_merge(unit: WriteUnit, kept_id: int) -> None:
 def list_open_years(session: Session, today: date) -> list[int]:
     """List the starting years of the seasons that have enrolments and are neither over nor closed, in order."""
     closed = select(Campaign.year).where(Campaign.closed_on.is_not(None))
-    is_open = (Enrolment.year >= load_period(session, today).year, Enrolment.year.not_in(closed))
+    first_year = load_period(session, today).year
+    if _has_rolling_years(session):
+        first_year -= 1  # it still runs for those whose anniversary is to come
+    is_open = (Enrolment.year >= first_year, Enrolment.year.not_in(closed))
     return list(session.scalars(select(Enrolment.year).where(*is_open).distinct().order_by(Enrolment.year)))
+
+
+def _has_rolling_years(session: Session) -> bool:
+    return session.scalar(select(Association.year_kind)) is MembershipYearKind.ROLLING
 
 
 def ask_about_season(unit: WriteUnit, year: int, changes: Sequence[DuesChange]) -> bool:
@@ -124,7 +134,7 @@ def _follow_edits(
     repricing = Repricing(unit, year, changes.edited_ids)
     activity_ids = load_member_activity_ids(session) if changes.activities else {}
     discounts = load_discounts(session) if changes.discounts else {}
-    for party_id in changes.edited_ids & repricing.members.keys():
+    for party_id in changes.edited_ids & repricing.list_running_ids():
         member = repricing.members[party_id]
         if member.has_left:
             continue
@@ -161,7 +171,7 @@ def _follow_membership_dates(unit: WriteUnit, year: int, changes: RecordChanges)
     """End the unpaid enrolments of those who turn out not to take part, and follow a corrected joining date."""
     repricing = Repricing(unit, year, changes.departure_ids)
     terms = repricing.terms
-    for party_id in sorted(changes.departure_ids & repricing.members.keys()):
+    for party_id in sorted(changes.departure_ids & repricing.list_running_ids()):
         membership = unit.get(Membership, repricing.members[party_id].membership_id)
         state = repricing.find_state(party_id)
         leaves_before = (membership.left_on or date.max) <= terms.starts_on
@@ -215,10 +225,13 @@ def _choose_seasons(unit: WriteUnit, party_ids: set[int], year: int | None) -> d
     season = load_period(session, today) if year is None else load_season(session, year)
     candidates = load_members(session, today, Party.id.between(min(party_ids), max(party_ids)))
     members = [member for member in candidates if member.party_id in party_ids and not member.has_left]
+    is_rolling = _has_rolling_years(session)
     by_year: dict[int, set[int]] = {}
     for member in members:
         if member.joined_on is not None and member.joined_on > season.ends_on:
             first_year = load_period(session, member.joined_on).year
+        elif year is None and is_rolling:
+            first_year = _find_rolling_year(session, member, today)
         elif year is None and len(members) == 1:
             first_year = _ask_first_season(unit, member, season)
         else:
@@ -227,10 +240,19 @@ def _choose_seasons(unit: WriteUnit, party_ids: set[int], year: int | None) -> d
     return by_year
 
 
+def _find_rolling_year(session: Session, member: Enrollee, today: date) -> int:
+    """Return the year in which a member's own running year began, or this year if dues were not kept then."""
+    year = compute_membership_period(MembershipYearKind.ROLLING, 1, today, member.joined_on).year
+    terms = load_season_terms(session, today, year)
+    if terms.origin is DuesOrigin.AUTOMATIC and terms.scale_id is not None:
+        return year
+    return today.year
+
+
 def _ask_first_season(unit: WriteUnit, member: Enrollee, running: MembershipPeriod) -> int:
     """Ask which season a new member joins if the next one is open, and return its starting year."""
     following = find_open_next_season(unit.session, running.starts_on)
-    if following is None or unit.session.scalar(select(Association.year_kind)) is MembershipYearKind.ROLLING:
+    if following is None:
         return running.year
     question = ActionQuestion(
         title=_("For which season?"),

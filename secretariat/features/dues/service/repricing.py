@@ -143,6 +143,10 @@ class Repricing:
         """Return the due of an enrollee, or None if she has none."""
         return self._states.get(self._enrolments[party_id].due_id or 0)
 
+    def list_running_ids(self) -> set[int]:
+        """List the party ids of the enrollees for whom the season is not over."""
+        return {party_id for party_id, member in self.members.items() if not self.prices.is_over_for(member)}
+
     def edit(self, member: Enrollee) -> None:
         """Replace an enrollee's rate, activities, discount or surcharge."""
         if member.discount is not None:
