@@ -10,9 +10,10 @@ import pytest
 from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.roles import Role
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.queries.payments_and_credits import load_called_dues
 from secretariat.features.dues.rules import Prorata
-from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.members.importing.rate_matching import UnknownActivitiesError
 from secretariat.features.members.importing.rows import ImportAnswers, ImportReport, RateAnswer
 from secretariat.features.members.mutations.dues_options import set_discount
@@ -221,3 +222,65 @@ def test_role_without_money_imports_the_records_and_leaves_the_amounts_to_a_late
     club.app.store.role = Role.FULL
     club.run(text)
     assert club.dues() == [(40, 40), (54, 54), (30, 30)]
+
+
+FAMILY = "Nom;Prénom;Foyer;Tarif;Activités;Réduction;Payé\nCosta;Carla;C;Famille;;;oui\nCosta;Denis;C;Famille;;;\n"
+
+
+def test_housemate_who_is_not_on_the_list_is_not_added_to_a_paid_due(club: Club) -> None:
+    club.app.dues.save_activities([PricedActivity(name="Chorale", amount=Decimal(30))])
+    club.run(FAMILY)
+    club.go_to(2027, 6)
+    club.run(FAMILY + "Costa;Fanny;C;Famille;Chorale;;\n", year=2027)
+    club.run(FAMILY + "Roux;Léa;;Enfant;;;oui\n")
+    assert club.dues() == [(100, 100), (40, 40)]
+
+
+def test_newcomer_in_a_renewing_household_does_not_bring_her_discount_to_its_rate(club: Club) -> None:
+    club.run(FAMILY)
+    club.go_to(2027, 6)
+    club.run(FAMILY + "Costa;Fanny;C;Famille;Chorale;50 %;\n", year=2027, activities=ACTIVITIES)
+    assert club.dues(2027) == [(115, 115)]
+
+
+@pytest.mark.parametrize(("listed", "received"), [(20, 30), (30, 40), (40, 40)])
+def test_excess_of_last_season_is_not_taken_for_a_listed_payment(club: Club, listed: int, received: int) -> None:
+    app = club.app
+    club.run(PAID.replace("40", ""))
+    party_id = app.dues.debts()[0].party_id
+    app.dues.record_payment(RecordPayment(party_id=party_id, amount=Decimal(50), paid_on=app.today, keep_credit=True))
+    club.go_to(2027, 9)
+    for _attempt in range(2):
+        club.run(PAID.replace("40", str(listed)))
+        assert (club.dues(2027), app.dues.season_totals().credit) == ([(40, received)], 0)
+
+
+def test_member_of_last_season_is_no_late_joiner_whatever_date_the_list_gives(club: Club) -> None:
+    club.app.dues.save_rates(club.app.dues.rates(), Prorata.MONTH)
+    club.run(PAID)
+    club.go_to(2028, 3)
+    club.run("Nom;Prénom;Date d'adhésion;Payé\nRoux;Léa;10/03/2028;40\n")
+    assert club.dues(2027) == [(40, 40)]
+
+
+def test_late_order_does_not_make_a_known_member_a_late_joiner(club: Club) -> None:
+    club.app.dues.save_rates(club.app.dues.rates(), Prorata.MONTH)
+    club.run(PAID.replace("40", ""))
+    club.go_to(2027, 6)
+    club.run(ORDER)
+    assert club.dues() == [(40, 40)]
+
+
+@pytest.mark.parametrize(("other_line", "count"), [("", 1), ("Blanc;Bruno;;\n", 2)])
+def test_first_rates_take_the_place_of_the_default_category(
+    app: Application, tmp_path: Path, other_line: str, count: int
+) -> None:
+    create_club(app, ())
+    path = tmp_path / "liste.csv"
+    path.write_text(PAID + other_line, encoding="utf-8")
+    answers = ImportAnswers(rates={"Enfant": RateAnswer(name="Enfant", amount=Decimal(40))})
+    app.imports.import_file(path, answers=answers)
+    categories = app.members.categories()
+    assert (categories[0].name, len(categories)) == ("Enfant", count)
+    app.undo()
+    assert len(app.members.categories()) == 1

@@ -96,6 +96,11 @@ class ListedSeason:
         self.dues: dict[int, ListedDue] = {}
         self._group(members | self._build_joiners(members))
         for due in self.list_dues(lines):
+            if due.states:
+                # A list adds to an existing due only those whom it names.
+                due.members = [
+                    member for member in due.members if member.party_id in lines or member.party_id in self.enrolled
+                ]
             self._price(due)
 
     def list_dues(self, refs: Iterable[int]) -> list[ListedDue]:

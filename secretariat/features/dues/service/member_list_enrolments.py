@@ -37,6 +37,7 @@ class ListedEnrolments:
         self._answers = answers
         self._label = pgettext("column", "Dues {year}", year=season.terms.label)
         self._accepted: list[ListedDue] = []
+        self._asked_refs: set[int] = set()
         self.warnings: dict[int, list[str]] = defaultdict(list)
         self.protected_changes: list[str] = []
         self.kept_refs: set[int] = set()
@@ -101,9 +102,16 @@ class ListedEnrolments:
         if season.terms.last_day_to_pay is not None:
             self.renewed_refs = {ref for ref in asked_refs if ref in season.dues and ref not in season.enrolled}
             refs |= self.renewed_refs | {ref for ref in season.lines if ref < 0}
+            self._asked_refs = refs
         joining_refs = (refs & self.kept_refs) - season.enrolled.keys()
         self.unannounced_refs = {ref for ref in joining_refs if ref > 0 and season.dues[ref].states}
         self._accepted = [due for due in self._accepted if due.total is not None and refs.intersection(due.refs)]
+
+    @property
+    def growing_household_refs(self) -> set[int]:
+        """Return the known members who renew, and whose new due will also be that of a new member."""
+        dues = [due for due in self._accepted if not due.states and min(due.refs) < 0]
+        return {ref for due in dues for ref in due.refs if ref > 0} & self._asked_refs
 
     @property
     def accepted_refs(self) -> set[int]:

@@ -49,7 +49,7 @@ from secretariat.features.dues.service.member_list_dues import ListedSeason
 from secretariat.features.dues.service.member_list_enrolments import ListedEnrolments
 from secretariat.features.dues.service.payments import insert_payments
 from secretariat.features.dues.service.price_following import following_prices
-from secretariat.features.dues.service.rates import load_season_to_price, write_rates
+from secretariat.features.dues.service.rates import load_season_to_price, retire_default_category, write_rates
 from secretariat.features.dues.service.record_following import follow_record_changes
 from secretariat.features.dues.service.repricing import keep_protected
 from secretariat.features.dues.text import format_payment_method
@@ -135,6 +135,13 @@ class _Ledger:
         for due_id, amount, day in session.execute(by_due_and_day):
             if amount and due_id in by_id:
                 self.by_day[by_id[due_id].party_id, day].setdefault(by_id[due_id].year, amount)
+        self._excess_by_due: dict[int, Decimal] = defaultdict(Decimal)
+        by_payment = typed.add_columns(payment.id).group_by(Split.receivable_id, payment.id)
+        parts = [part for part in session.execute(by_payment) if part[0] in by_id and part[1]]
+        first_years: dict[int, int] = {}
+        for due_id, amount, payment_id in sorted(parts, key=lambda part: by_id[part[0]].year):
+            if first_years.setdefault(payment_id, by_id[due_id].year) < by_id[due_id].year:
+                self._excess_by_due[due_id] += amount
         imported = set(session.scalars(imported_ids))
         for payer_id, credits in load_credits(session).items():
             self._typed_credits[payer_id] = [
@@ -147,6 +154,10 @@ class _Ledger:
 
     def sum_imported(self, party_ids: Iterable[int], year: int) -> Decimal:
         return sum((self.imported.get((party_id, year), ZERO) for party_id in party_ids), ZERO)
+
+    def sum_earlier_excess(self, party_ids: Iterable[int], year: int) -> Decimal:
+        """Return what a year's dues got from payments that were typed for an earlier year."""
+        return sum((self._excess_by_due[due.id] for due in self.list_dues(party_ids, year)), ZERO)
 
     def sum_recorded(self, party_ids: Collection[int], year: int) -> Decimal:
         """Return the money recorded for a year's dues, with its excess. Cancelled payments count as recorded."""
@@ -533,6 +544,11 @@ class DuesPaymentImporter:
                 return [(claims[0], ZERO)]
             recorded = max(recorded, sum((due.ever for due in ledger.list_dues(party_ids, account.year)), ZERO))
             return [(claims[0], max((account.price or ZERO) - recorded, ZERO))]
+        # An earlier excess is no payment of this list, unless the list leaves no room for it or gives just that amount.
+        listed = sum((claim.entry.amount or ZERO for claim in claims), ZERO)
+        if listed != recorded:
+            room = max((account.price or ZERO) - listed, ZERO)
+            recorded -= min(ledger.sum_earlier_excess(party_ids, account.year), room)
         amounts: list[tuple[_Claim, Decimal]] = []
         for claim in claims:
             amount = claim.entry.amount or ZERO
@@ -681,6 +697,8 @@ class DuesPaymentImporter:
     def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
         """Enrol, record the payments, and return why some lines could not be recorded, by position."""
         reasons = self._enrol(unit, new_ids, paid_on)
+        if self._scale is None and self._new_prices.rates:
+            retire_default_category(unit)
         if not (self._accounts or self._exemptions):
             return {}
         ledger = _Ledger(unit.session, self._years)
@@ -746,19 +764,28 @@ class DuesPaymentImporter:
         if enrolments is not None:
             # The approved changes come first, so that following the records does not announce them as refused.
             enrolments.save_changes(unit, new_ids)
+            if refs := enrolments.growing_household_refs:
+                # Enrolled alone, the newcomer would hold the due, and her discount would apply to its rate.
+                on = date.min if self._is_club else None
+                enrol(unit, load_season_terms(unit.session, self._today, year, on), refs)
         follow_record_changes(unit, year=year, approve=keep_protected)
         if enrolments is None:
             return {}
         terms = load_season_terms(unit.session, self._today, year)
         if enrolments.unannounced_refs:
-            enrol(unit, terms, enrolments.unannounced_refs, is_announced=False)
+            enrol(unit, terms, enrolments.unannounced_refs, with_household=False, is_announced=False)
         reasons = self._enrol_payers(unit, new_ids, paid_on)
         if enrolments.renewed_refs:
-            enrol(unit, terms, {new_ids.get(ref, ref) for ref in enrolments.renewed_refs})
+            enrol(unit, terms, self._list_party_ids(year, enrolments.renewed_refs, new_ids), with_household=False)
         enrolments.save_changes(unit, new_ids)
         enrolments.save_discounts(unit, new_ids)
         follow_record_changes(unit, year=year, approve=keep_protected)
         return reasons
+
+    def _list_party_ids(self, year: int, refs: set[int], new_ids: Mapping[int, int]) -> set[int]:
+        """Return whom to enrol for some references: a whole household for a new due, else only those who are listed."""
+        sharers = {ref for due in self._get_season(year).list_dues(refs) if not due.states for ref in due.refs}
+        return {new_ids.get(ref, ref) for ref in sharers | (refs & self._lines.keys())}
 
     def _enrol_payers(self, unit: WriteUnit, new_ids: Mapping[int, int], paid_on: date) -> dict[int, str]:
         reasons: dict[int, str] = {}
@@ -771,10 +798,10 @@ class DuesPaymentImporter:
         ]
         for year in {account.year for account in listed}:
             accounts = [account for account in listed if account.year == year]
-            payers = {new_ids.get(ref, ref) for account in accounts for ref in account.refs}
+            payers = self._list_party_ids(year, {ref for account in accounts for ref in account.refs}, new_ids)
             days = (claim.entry.paid_on or paid_on for account in accounts for claim in account.claims)
             terms = load_season_terms(unit.session, load_today(unit), year, min(days))
-            plan = enrol(unit, terms, payers, is_from_payment=True)
+            plan = enrol(unit, terms, payers, with_household=False, is_from_payment=True)
             reasons |= {member.party_id: str(member.problem) for member in plan.left_out}
         return reasons
 

@@ -198,6 +198,19 @@ def write_rates(unit: WriteUnit, rates: Sequence[Rate], period: MembershipPeriod
     session.flush()
 
 
+def retire_default_category(unit: WriteUnit) -> None:
+    """Delete the unpriced category with which a club began, or put it last if it is in use, so it is not proposed."""
+    session = unit.session
+    is_unpriced = Category.id.not_in(select(ScaleLine.category_id))
+    category = session.scalar(select(Category).where(Category.name == _("Member"), is_unpriced))
+    if category is None:
+        return
+    if find_referenced_ids(unit, Category, [category.id]):
+        category.position = (session.scalar(select(func.max(Category.position))) or 0) + 1
+    else:
+        unit.delete(category)
+
+
 def _check_removal(unit: WriteUnit, rate: Category, period: MembershipPeriod, *, is_future: bool) -> None:
     """Refuse to drop a rate that members have in a season, and say how many will need another one to renew."""
     members = select_current_memberships(Membership.party_id).where(Membership.state.not_in(ENDED))

@@ -65,7 +65,8 @@ def follow_record_changes(
     if changes.departure_ids or changes.edited_ids:
         for open_year in list_open_years(session, today):
             if changes.departure_ids:
-                _follow_membership_dates(unit, open_year, changes)
+                # The joining date that a season's list fills in may be only that of a late payment.
+                _follow_membership_dates(unit, open_year, changes, keeps_prices=year is not None)
             if changes.edited_ids and open_year >= (year or 0):
                 refused += _follow_edits(unit, open_year, changes, approve)
     new_ids = changes.new_ids
@@ -167,7 +168,7 @@ def _follow_discount(member: Enrollee, year: int, discount: Discount | None, for
     return replace(member, discount=None)
 
 
-def _follow_membership_dates(unit: WriteUnit, year: int, changes: RecordChanges) -> None:
+def _follow_membership_dates(unit: WriteUnit, year: int, changes: RecordChanges, *, keeps_prices: bool) -> None:
     """End the unpaid enrolments of those who turn out not to take part, and follow a corrected joining date."""
     repricing = Repricing(unit, year, changes.departure_ids)
     terms = repricing.terms
@@ -184,7 +185,8 @@ def _follow_membership_dates(unit: WriteUnit, year: int, changes: RecordChanges)
         elif leaves_before or joins_after or drops_out:
             repricing.remove(party_id)
         elif party_id in changes.former_joining_dates and state is not None and not state.is_protected:
-            repricing.recompute(party_id)
+            if not keeps_prices:
+                repricing.recompute(party_id)
             _move_due_dates(unit, repricing.prices, state)
     repricing.apply(lambda _changes: True)
 
