@@ -16,7 +16,7 @@ def check_screens_agree(
     totals = season.totals
     assert (totals.asked, totals.received, totals.owed, totals.earlier) == (asked, received, owed, earlier)
     assert sum(row.balance for row in season.rows) == owed
-    assert {row.name for row in season.rows if row.renewal_year} == to_renew
+    assert {row.name for row in season.rows if row.is_to_renew} == to_renew
 
     source = next(source for source in KEY_FIGURES.all() if source.key == "dues")
     card = source.load(app, app.clock.now())
