@@ -57,8 +57,8 @@ def test_debts_are_those_of_every_year_the_oldest_first(app: Application, member
     pay(app, members["Nacelle"], "2400")
     assert [(row.name, row.year, row.balance) for row in app.dues.debts()] == [
         ("Atelier Brume", 2026, Decimal(600)),
+        ("Caillou & Fils", 2026, Decimal(300)),  # its payment went to the running year
         ("Atelier Brume", 2027, Decimal(600)),
-        ("Caillou & Fils", 2027, Decimal(300)),
     ]
 
 

@@ -68,7 +68,7 @@ def test_a_call_asks_for_what_is_left_of_earlier_years_too(app: Application, mem
 
 
 def test_a_person_is_asked_for_her_own_dues_and_for_no_headcount(app: Application, members: dict[str, int]) -> None:
-    pay(app, members["Awa"], "80")
+    pay(app, members["Awa"], "80", year=2026)
     for text in read_letter_texts(app.dues_letters.prepare_calls(2027), members["Awa"]):
         assert "Madame, chère adhérente, Nous vous adressons l’appel de votre cotisation 2027 à l’association" in text
         assert "Nous avons déjà reçu 20,00 € et vous en remercions. Seul le reste est à régler." in text
@@ -254,7 +254,7 @@ def test_who_left_the_association_is_reminded_by_hand_only(app: Application, mem
 
 
 def test_a_receipt_tells_what_was_paid_how_and_when(app: Application, members: dict[str, int]) -> None:
-    pay(app, members["Awa"], "60", method=PaymentMethod.CHEQUE, cheque_number="0042")
+    pay(app, members["Awa"], "60", method=PaymentMethod.CHEQUE, cheque_number="0042", year=2026)
     pay(app, members["Awa"], "100", keep_credit=True)
     pay(app, members["Écume"], "200", method=PaymentMethod.CASH)
     letters = app.dues_letters.prepare_receipts([row.id for row in app.dues.payments()])
