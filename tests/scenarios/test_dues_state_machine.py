@@ -23,6 +23,7 @@ from hypothesis.stateful import (
 
 from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import _
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.db.store import Store
 from secretariat.features.dues.commands import RecordPayment, StartSeason
@@ -81,6 +82,8 @@ class SeasonMachine(RuleBasedStateMachine):
         asked: list[ActionQuestion] = []
 
         def respond(question: ActionQuestion) -> bool:
+            if question.title == _("For which season?"):
+                return False  # it is about unpaid dues, which follow in the model
             asked.append(question)
             assert len(asked) <= len(answers), f"unexpected question: {question}"
             return answers[len(asked) - 1]
@@ -207,7 +210,7 @@ class SeasonMachine(RuleBasedStateMachine):
         bill = self.model.find_bill(name, self.model.year)
         if bill is None:
             return
-        with self.action(), answering(lambda _question: False):
+        with self.action():
             duplicate_id = add_person(self.app, f"{name}t", category_id=self.rate_ids["Enfant"])
             if has_paid and bill.paid < self.model.price(bill):
                 self.app.dues.record_payment(

@@ -548,3 +548,14 @@ def test_a_discount_that_only_the_enrolment_has_can_be_removed(app: Application,
     assert debts(app) == {"Anne Roy": 20}
     app.dues.set_discount(SetDiscount(party_ids=(anne,), discount=None, year=2026))
     assert debts(app) == {"Anne Roy": 40}
+
+
+@pytest.mark.parametrize(("waits", "owed"), [(True, 40), (False, 25)])
+def test_a_new_rate_for_an_unpaid_member_can_wait_once_the_next_season_is_open(
+    app: Application, rates: dict[str, int], waits: bool, owed: int
+) -> None:
+    anne = add_person(app, "Anne Roy")
+    app.dues.enrol(year=2027)
+    with answering(lambda _question: waits):
+        change_rate(app, anne, rates["Réduit"])
+    assert amounts(app, anne) == {2026: owed, 2027: 25}

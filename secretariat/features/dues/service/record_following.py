@@ -8,7 +8,7 @@ from functools import partial
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.statement_cache import load_records_by
@@ -117,12 +117,17 @@ def _has_rolling_years(session: Session) -> bool:
 
 def ask_about_season(unit: WriteUnit, year: int, changes: Sequence[DuesChange]) -> bool:
     """Ask whether changes to protected dues count for their season; the proposed answer is to wait for the next."""
-    season = load_season(unit.session, year).label
+    period = load_season(unit.session, year)
+    season = period.label
+    if period.starts_on > load_today(unit):
+        alternative = _("As early as {season}", season=season)
+    else:
+        alternative = _("This season ({season})", season=season)
     question = ActionQuestion(
         title=_("This season or from the next?"),
         text=format_changes(changes, season),
         proposed=_("From {season} on", season=load_season(unit.session, year + 1).label),
-        alternative=_("This season ({season})", season=season),
+        alternative=alternative,
     )
     return chooses_alternative(question)
 
@@ -135,7 +140,10 @@ def _follow_edits(
     repricing = Repricing(unit, year, changes.edited_ids)
     activity_ids = load_member_activity_ids(session) if changes.activities else {}
     discounts = load_discounts(session) if changes.discounts else {}
-    for party_id in changes.edited_ids & repricing.list_running_ids():
+    party_ids = changes.edited_ids & repricing.list_running_ids()
+    if approve is None:
+        party_ids -= _ask_whose_rate_waits(unit, repricing, party_ids & changes.rate_ids)
+    for party_id in party_ids:
         member = repricing.members[party_id]
         if member.has_left:
             continue
@@ -157,6 +165,34 @@ def _follow_edits(
             if party_id in discounts and discounts[party_id].year == year:
                 set_discount(unit, party_id, replace(discounts[party_id], year=year + 1))
     return refused
+
+
+def _ask_whose_rate_waits(unit: WriteUnit, repricing: Repricing, party_ids: Collection[int]) -> set[int]:
+    """Return the members whose new rate is not for the running season, although their due could follow it.
+
+    Once a club has opened the next season, a new rate often comes from a renewal form, so the user is asked.
+    """
+    terms = repricing.terms
+    if terms.origin is not DuesOrigin.AUTOMATIC or not terms.starts_on <= terms.today <= terms.ends_on:
+        return set()
+    states = {party_id: repricing.find_state(party_id) for party_id in party_ids}
+    unpaid = [repricing.members[id_] for id_, state in states.items() if state is None or not state.is_protected]
+    following = find_open_next_season(unit.session, terms.today) if unpaid else None
+    if following is None:
+        return set()
+    question = ActionQuestion(
+        title=_("For which season?"),
+        text=ngettext(
+            "{name} has paid nothing for {season}. Does the new rate apply to that season already?",
+            "{count} members have paid nothing for {season}. Does the new rate apply to that season already?",
+            len(unpaid),
+            name=unpaid[0].name,
+            season=terms.label,
+        ),
+        proposed=_("This season ({season})", season=terms.label),
+        alternative=_("From {season} on", season=following.label),
+    )
+    return {member.party_id for member in unpaid} if chooses_alternative(question) else set()
 
 
 def _follow_discount(member: Enrollee, year: int, discount: Discount | None, former_year: int | None) -> Enrollee:
