@@ -103,6 +103,10 @@ class NewPaymentRoute(DuesRoute):
 
     party_id: int | None = None
     year: int | None = None  # of the season paid
+    # What was ticked in « A payé »:
+    left_out_ids: frozenset[int] = frozenset()
+    debt_years: frozenset[int] = frozenset()
+    with_season: bool = True
 
 
 @dataclass(frozen=True)

@@ -200,6 +200,7 @@ class RecordPayment:
     reference: str = ""
     note: str = ""
     year: int | None = None
+    renewals: Mapping[int, tuple[int, ...]] | None = None  # by year, exactly whom to enrol first
     allocation: Mapping[int, Decimal] | None = None
     keep_credit: bool = False
     rest_category: CategoryKey | int | None = None

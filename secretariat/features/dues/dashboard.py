@@ -153,10 +153,10 @@ def _build_letters_todo(
 
 
 def _format_overdue_total(rows: Iterable[DebtRow], debts: DebtsDetail) -> str:
-    """Format what is late, as the list that it leads to does: a club's earlier debts are apart."""
-    dues = [due for row in rows for due in row.dues if due.overdue]
-    earlier = sum((due.overdue for due in dues if due.is_automatic and due.ends_on < debts.on), ZERO)
-    running = sum((due.overdue for due in dues), ZERO) - earlier
+    """Format what is late as the list of dues does: a club's earlier debts are apart, and count every debtor."""
+    earlier_dues = debts.earlier_balances
+    earlier = sum(earlier_dues.values(), ZERO)
+    running = sum((due.overdue for row in rows for due in row.dues if due.id not in earlier_dues), ZERO)
     return join_details(
         _("{amount} late", amount=format_money(running, debts.currency)) if running else "",
         _("Earlier debts: {amount}", amount=format_money(earlier, debts.currency)) if earlier else "",
@@ -175,9 +175,13 @@ def load_campaign_todos(app: Application, today: date) -> Iterator[TodoItem]:
 
 
 def _iter_season_todos(app: Application, detail: CampaignDetail, today: date) -> Iterator[TodoItem]:
-    """Yield a to-do item in the weeks around a change of season, until the new season has its own rates."""
+    """Yield a to-do item in the months around a change of season, until the new season has its own rates."""
     season = app.dues.season_draft()
-    if detail.has_members and season.rates and abs((season.period.starts_on - today).days) <= _PREPARE_DAYS:
+    is_time = is_ending(season.previous.ends_on, today) and (today - season.period.starts_on).days <= _PREPARE_DAYS
+    if detail.has_members and season.rates and is_time:
+        title = _("Open the {year} season", year=season.period.label)
+        if season.has_begun:
+            title = _("Check the rates of {year}", year=season.period.label)
         scales = app.dues.scale_detail().scales
         if all(scale.effective_on < season.period.starts_on for scale in scales):
             yield TodoItem(
@@ -186,7 +190,7 @@ def _iter_season_todos(app: Application, detail: CampaignDetail, today: date) ->
                 owner=TodoOwner.TREASURER,
                 icon="euro",
                 tone="info",
-                title=_("Check the rates of {year}", year=season.period.label),
+                title=title,
                 detail=_("The rates of {year} apply until you change them", year=season.previous.label),
                 verb=_("See"),
                 route=NewCampaignRoute(),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 from functools import cache, partial
 from typing import TYPE_CHECKING
@@ -100,7 +101,7 @@ def iter_due_entries(session: Session, _now: datetime, today: date) -> Iterator[
 def load_overdue_details(app: Application) -> dict[Route, str]:
     """Load the number of members and the amount that the commands about unpaid dues concern.
 
-    A club counts everyone who owes, since its list of unpaid dues does not wait for a deadline.
+    A club counts everyone who owes for the season, since its list of unpaid dues does not wait for a deadline.
     """
     debts = app.dues.debts_detail(app.today)
 
@@ -114,6 +115,14 @@ def load_overdue_details(app: Application) -> dict[Route, str]:
     if app.member_kind.has_organisations:
         unpaid = describe([row for row in debts.rows if row.late], _("Nobody is late"))
     else:
-        unpaid = describe(debts.rows, _("Nobody owes dues"), is_late=False)
+        earlier = debts.earlier_balances
+        owing = []
+        for row in debts.rows:
+            if owed := sum((due.balance for due in row.dues if due.id not in earlier), ZERO):
+                owing.append(replace(row, owed=owed))
+        unpaid = describe(owing, "" if earlier else _("Nobody owes dues"), is_late=False)
+        if earlier:
+            amount = format_money(sum(earlier.values(), ZERO), debts.currency)
+            unpaid = join_details(unpaid, _("Earlier debts: {amount}", amount=amount))
     to_remind = debts.list_debtors_to_remind(is_notice=False)
     return {SendRemindersRoute(): describe(to_remind, _("Nobody to remind today")), LateDuesRoute(): unpaid}

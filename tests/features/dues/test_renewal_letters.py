@@ -74,6 +74,7 @@ def create_called_association(app: Application) -> None:
 
 def test_each_household_is_invited_once_with_its_amount(app: Application, ids: dict[str, int], tmp_path: Path) -> None:
     assert not app.dues_letters.prepare_renewals(2026).addressees
+    app.dues.mark_paid([ids["Anne"]], PaymentMethod.CASH, app.today)
     letters = app.dues_letters.prepare_renewals(2027)
     assert [row.party_id for row in letters.addressees if not row.exclusion_reason] == [ids["Michel"], ids["Anne"]]
     text = read_letter(letters, ids["Anne"], tmp_path)
@@ -81,7 +82,8 @@ def test_each_household_is_invited_once_with_its_amount(app: Application, ids: d
     assert not [word for word in ("RSA", "reste", "dû", "retard") if word in text]
     text = read_letter(app.dues_letters.prepare_renewals(2027, [ids["Annie"]]), ids["Michel"], tmp_path)
     assert "l’adhésion de Michel Duval et Annie Duval" in text
-    assert "65,00 €" in text
+    assert "est de 65,00 €" in text
+    assert "il reste aussi 65,00 € à régler" in text
 
 
 def test_a_renewal_letter_is_no_reminder_and_is_not_sent_twice(app: Application, ids: dict[str, int]) -> None:

@@ -136,6 +136,7 @@ class RenewalLetters(LetterCorrespondence):
     """Render the invitations to renew; ``renewals`` and their members' ``credits`` are by the reader's party id."""
 
     renewals: Mapping[int, PlannedDue]
+    earlier_debts: Mapping[int, Decimal]
     credits: Mapping[int, Decimal]
     activity_names: Mapping[int, str]
 
@@ -153,6 +154,7 @@ class RenewalLetters(LetterCorrespondence):
         due = self.renewals[addressee.party_id]
         credit = self.credits[addressee.party_id]
         currency = self.stationery.association.currency
+        debt = self.earlier_debts[addressee.party_id]
         membership = _("your membership")
         if len(due.enrollees) > 1 or due.enrollees[0].is_minor or self.readers[addressee.party_id].is_organisation:
             membership = _("the membership of {member}", member=format_list([member.name for member in due.enrollees]))
@@ -161,6 +163,7 @@ class RenewalLetters(LetterCorrespondence):
             "period": _("from {start} to {end}", start=format_date(due.starts_on), end=format_date(due.ends_on)),
             "membership": membership,
             "expected": format_money(due.owed, currency),
+            "earlier_debt": format_money(debt, currency) if debt else "",
             "credit": format_money(credit, currency) if credit else "",
             "activities": format_activities_phrase(due.enrollees, self.activity_names),
             "discount": format_applied_discount(due.enrollees, due.reduction, currency),

@@ -1,35 +1,32 @@
 """Compute what « A payé » would record for some members, without writing."""
 
-from collections.abc import Collection, Iterator, Sequence
-from datetime import date
+from collections.abc import Collection
 from decimal import Decimal
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency
-from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
-from secretariat.features.dues.queries.expected_dues import load_expected_dues, price_expected_dues
+from secretariat.features.dues.queries.expected_dues import price_without, propose_renewals
 from secretariat.features.dues.queries.payments_and_credits import load_open_charges
 from secretariat.features.dues.queries.rates import load_season
-from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, FullPaymentChoices, FullPaymentPlan
 from secretariat.features.dues.rules import Charge, apply_allocations
 from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.finance.queries.allocations import load_held_amounts
 from secretariat.features.finance.rules import ZERO
-from secretariat.features.members.models import HouseholdMember, Party
+from secretariat.features.members.models import Party
 
 
 def plan_full_payment(
     session: Session, season: PaymentSeason, party_ids: Collection[int], choices: FullPaymentChoices
 ) -> FullPaymentPlan:
     """Plan the payment of all that members have left to pay for a season, apart from what held cheques cover."""
-    proposed = _propose_renewals(session, season, party_ids, choices)
+    proposed = propose_renewals(session, season, party_ids, choices)
     expected: dict[int, ExpectedDue] = {}
     expected_by_party: dict[int, list[Charge]] = {}
     for party_id, dues in proposed.items():
-        for due in _leave_out(session, season.today, dues, choices.left_out_ids):
+        for due in price_without(session, season.today, dues, choices.left_out_ids):
             expected[due.charge.id] = due
             expected_by_party.setdefault(party_id, []).append(due.charge)
     open_charges = load_open_charges(session, party_ids, with_covered=True)
@@ -39,6 +36,7 @@ def plan_full_payment(
     charges: dict[int, list[Charge]] = {}
     names: dict[int, str] = {}
     earlier: dict[int, Charge] = {}
+    season_years: set[int] = set()
     for party_id in party_ids:
         owed = [charge for charge in apply_allocations(open_charges.get(party_id, ()), held) if charge.balance > 0]
         if choices.for_debts:
@@ -51,6 +49,9 @@ def plan_full_payment(
         earlier |= {charge.id: charge for charge in offered}
         if paid or offered:
             names[party_id] = all_names[party_id]
+        season_years.update(charge.year for charge in paid)
+        if not choices.with_season:
+            paid = []
         for charge in (*paid, *(debt for debt in offered if debt.year in choices.debt_years)):
             if charge.id not in counted_ids:
                 counted_ids.add(charge.id)
@@ -58,7 +59,7 @@ def plan_full_payment(
     debts: dict[int, Decimal] = {}
     for charge in earlier.values():
         debts[charge.year] = debts.get(charge.year, ZERO) + charge.balance
-    years = {*debts, *(charge.year for paid in charges.values() for charge in paid)}
+    years = {*debts, *season_years}
     members = [member for dues in proposed.values() for due in dues for member in due.plan.enrollees]
     return FullPaymentPlan(
         charges=charges,
@@ -66,43 +67,7 @@ def plan_full_payment(
         names=names,
         housemates={member.party_id: member.name for member in members if member.party_id not in all_names},
         debts=debts,
+        season_years=sorted(season_years),
         labels={year: load_season(session, year).label for year in years},
         currency=load_currency(session).code,
     )
-
-
-def _propose_renewals(
-    session: Session, season: PaymentSeason, party_ids: Collection[int], choices: FullPaymentChoices
-) -> dict[int, list[ExpectedDue]]:
-    """Load by party id the expected dues that each chosen member would pay, for herself and for her housemates."""
-    if choices.for_debts:
-        return {}
-    chosen_ids = set(party_ids)
-    proposed: dict[int, list[ExpectedDue]] = {}
-    payer_ids: dict[int | None, int] = {}  # by household
-    for due in load_expected_dues(session, season, party_ids):
-        for member in due.plan.enrollees:
-            if member.party_id in chosen_ids:
-                proposed.setdefault(member.party_id, []).append(due)
-                payer_ids.setdefault(member.household_id, member.party_id)
-    payer_ids.pop(None, None)
-    if choices.with_housemates and payer_ids:
-        housemates = select(HouseholdMember.party_id).where(HouseholdMember.household_id.in_(payer_ids))
-        for due in load_expected_dues(session, season, session.scalars(housemates).all()):
-            own = proposed[payer_ids[due.plan.enrollees[0].household_id]]
-            if chosen_ids.isdisjoint(due.plan.party_ids) and due.plan.year == own[0].plan.year:
-                own.append(due)
-    return proposed
-
-
-def _leave_out(
-    session: Session, today: date, dues: Sequence[ExpectedDue], left_out_ids: frozenset[int]
-) -> Iterator[ExpectedDue]:
-    """Yield expected dues as they are priced without some members."""
-    for due in dues:
-        if left_out_ids.isdisjoint(due.plan.party_ids):
-            yield due
-        else:
-            terms = load_season_terms(session, today, due.plan.year)
-            plan = plan_enrolments(session, terms, set(due.plan.party_ids) - left_out_ids, with_household=False)
-            yield from price_expected_dues(session, today, plan.by_party.values())

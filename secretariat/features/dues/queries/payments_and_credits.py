@@ -23,7 +23,7 @@ from secretariat.features.dues.models import Campaign, Due, Enrolment
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.features.dues.queries.expected_dues import (
     load_expected_charges,
-    load_expected_dues,
+    load_offered_renewals,
     load_payment_season,
 )
 from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
@@ -35,8 +35,10 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
     PaymentDestinations,
     get_payer_key,
 )
+from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices
 from secretariat.features.dues.rules import Charge, apply_allocations
 from secretariat.features.dues.rules.expected_payments import compute_expected_amounts
+from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.finance.models import (
     Account,
     DepositSlip,
@@ -282,11 +284,11 @@ def load_payment_rows(
 
 
 def load_payment_draft(
-    session: Session, party_id: int, on: date, year: int | None = None, *, for_debts: bool = False
+    session: Session, party_id: int, on: date, year: int | None, choices: FullPaymentChoices
 ) -> PaymentDraft:
     """Load the initial data of the payment form for a member; fail if the member no longer exists.
 
-    The dues of the season ``year`` are proposed or, with ``for_debts``, all that are owed on the date.
+    The dues of the season ``year`` are proposed, unless ``choices`` say otherwise.
     """
     party = session.get(Party, party_id)
     if party is None:
@@ -297,21 +299,17 @@ def load_payment_draft(
     names = {id_: (reference, label) for id_, reference, label in name_rows}
     owed = sum((charge.balance for charge in charges), ZERO)
     season = load_payment_season(session, on, year)
-    households = {}
-    for due in load_expected_dues(session, season, [party_id], with_next=True):
-        if due.charge.balance > 0:
-            charges += (due.charge,)
-            names[due.charge.id] = ("", due.charge.label)
-            households[due.charge.id] = tuple(other.name for other in due.plan.enrollees if other.party_id != party_id)
+    enrollees = {}
+    for due in load_offered_renewals(session, season, party_id, choices):
+        charges += (due.charge,)
+        names[due.charge.id] = ("", due.charge.label)
+        enrollees[due.charge.id] = {member.party_id: member.name for member in due.plan.enrollees}
     others = load_other_debts(session, LATEST, Receivable.party_id == party_id)
     held = load_held_amounts(session, Split.receivable_id.in_([*ids, *(debt.id for debt in others)]))
     remaining = apply_allocations((*charges, *map(build_charge, others)), held)
     instalments = load_instalment_plans(session, LATEST, is_due_of([party_id]))
-    if for_debts:
-        proposed = [charge for charge in charges if charge.id > 0 and charge.called_on <= on]
-    else:
-        proposed = season.select_dues(charges)
-    proposed_ids = {charge.id for charge in proposed}
+    proposed_ids = {charge.id for charge in _propose_dues(charges, season, choices)}
+    proposed_ids -= {id_ for id_, members in enrollees.items() if choices.left_out_ids.issuperset(members)}
     ticked = [charge for charge in remaining if charge.id in proposed_ids or not charge.is_due]
     expected = compute_expected_amounts(ticked, instalments, on)
     offered = {charge.id: max(charge.balance, ZERO) for charge in remaining if charge not in ticked}
@@ -328,7 +326,8 @@ def load_payment_draft(
                 held=held.get(charge.id, ZERO),
                 is_proposed=charge.id in proposed_ids,
                 expected=parts.get(charge.id, ZERO),
-                household=households.get(charge.id, ()),
+                enrollees=enrollees.get(charge.id, {}),
+                is_for_housemate=charge.id in enrollees and party_id not in enrollees[charge.id],
             )
             for charge in charges
         ),
@@ -348,6 +347,15 @@ def load_payment_draft(
         banks=load_bank_names(session),
         currency=load_currency(session).code,
     )
+
+
+def _propose_dues(charges: Sequence[Charge], season: PaymentSeason, choices: FullPaymentChoices) -> list[Charge]:
+    if choices.for_debts:
+        return [charge for charge in charges if charge.id > 0 and charge.called_on <= season.today]
+    debts = [charge for charge in charges if charge.id > 0 and charge.year in choices.debt_years]
+    if debts and not choices.with_season:
+        return debts
+    return [*debts, *season.select_dues(charges)]
 
 
 def load_payment_destinations(session: Session) -> PaymentDestinations:

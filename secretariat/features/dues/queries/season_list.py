@@ -22,7 +22,7 @@ from secretariat.features.dues.queries.campaigns import (
     load_default_year,
 )
 from secretariat.features.dues.queries.due_balances import load_due_rows, load_unpaid_dues, load_year_dues
-from secretariat.features.dues.queries.enrolment_plan import load_renewals
+from secretariat.features.dues.queries.enrolment_plan import load_renewals, plan_enrolments
 from secretariat.features.dues.queries.enrolments import CURRENT_STATES, load_later_joiner_ids
 from secretariat.features.dues.queries.rates import (
     find_open_next_season,
@@ -232,6 +232,8 @@ class _RowBuilder:
         is_club = has_automatic_dues(self._session)
         if is_club:
             listed_ids.update(self._enrolments)
+        if is_club and terms.today < terms.starts_on:
+            listed_ids.update(member.party_id for member in plan_enrolments(self._session, terms).unpriced)
         lists_everybody = is_club and terms.starts_on <= terms.today <= terms.ends_on
         later_ids = load_later_joiner_ids(self._session, terms.year) if lists_everybody else ()
         columns = (Party.id, Party.name, Party.sort_key, Party.is_archived, Membership.state, Membership.category_id)
@@ -281,6 +283,7 @@ class _RowBuilder:
             expected=renewal.owed if renewal and renewal.party_id == party_id else ZERO,
             earlier=sum((row.balance for row in earlier if row.party_id == party_id), ZERO),
             credit=self._money.credits.get(party_id, ZERO),
+            earlier_dues=tuple(earlier),
             owed_earlier=sum((row.balance for row in earlier), ZERO),
             is_late_earlier=any(row.overdue for row in earlier),
         )

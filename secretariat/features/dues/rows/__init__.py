@@ -318,7 +318,8 @@ class OpenDue:
     held: Decimal = ZERO  # the part of the balance that held cheques will pay
     is_proposed: bool = True  # false for another season than the one being paid
     expected: Decimal = ZERO  # its part of the suggested amount, once it is ticked
-    household: tuple[str, ...] = ()  # the names of the others whom paying it enrols
+    enrollees: Mapping[int, str] = field(default_factory=dict)  # the names of those whom paying it enrols, by party id
+    is_for_housemate: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -194,6 +194,12 @@ class DebtsDetail:
     def all_rows(self) -> tuple[DebtRow, ...]:
         return tuple(sorted((*self.rows, *self.others), key=lambda row: row.since))
 
+    @property
+    def earlier_balances(self) -> dict[int, Decimal]:
+        """Return by due id what is still owed for a club's past seasons."""
+        dues = (due for row in self.rows for due in row.dues)
+        return {due.id: due.balance for due in dues if due.is_automatic and due.ends_on < self.on}
+
     def list_others_to_remind(self) -> tuple[DebtRow, ...]:
         """Return the debtors who should get a reminder for places or sales today."""
         return tuple(row for row in self.others if row.collection_status is CollectionStatus.TO_REMIND)

@@ -143,8 +143,13 @@ class FullPaymentChoices:
 
     left_out_ids: frozenset[int] = frozenset()
     debt_years: frozenset[int] = frozenset()
+    with_season: bool = True  # false to pay only earlier debts
     with_housemates: bool = False
     for_debts: bool = False
+
+
+SEASON_CHOICES = FullPaymentChoices(with_housemates=True)
+DEBT_CHOICES = FullPaymentChoices(for_debts=True)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -156,6 +161,7 @@ class FullPaymentPlan:
     names: Mapping[int, str]  # of the chosen members who are concerned, by party id
     housemates: Mapping[int, str]  # who can be renewed with them, ticked or not
     debts: Mapping[int, Decimal]  # by earlier season, ticked or not
+    season_years: Sequence[int]  # of what is to pay apart from those, ticked or not
     labels: Mapping[int, str]  # of the seasons, by year
     currency: str
 

@@ -41,6 +41,7 @@ class SeasonMemberRow:
     credit: Decimal
 
     # These are the same for all who share a due.
+    earlier_dues: tuple[DueRow, ...]
     owed_earlier: Decimal
     is_late_earlier: bool
 

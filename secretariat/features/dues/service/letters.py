@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping
 from datetime import date
+from decimal import Decimal
 from typing import Any
 
 from sqlalchemy import select
@@ -50,7 +51,8 @@ from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows import CampaignRow, DueRow, Payer
 from secretariat.features.dues.rows.debts import Debtor
-from secretariat.features.dues.rules import DuesOrigin, DuesStatus
+from secretariat.features.dues.rows.enrolment_plans import PlannedDue
+from secretariat.features.dues.rules import DuesOrigin, DuesStatus, apply_allocations
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.features.dues.rules.reminder_schedule import SEASON_TOPIC
 from secretariat.features.dues.text.letter_template_types import (
@@ -74,6 +76,7 @@ from secretariat.features.finance.queries.allocations import (
     is_booked,
     load_allocations,
     load_credits,
+    load_held_amounts,
 )
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.mail.models import Mailing
@@ -176,6 +179,7 @@ class DuesLettersService(LetterServiceBase):
                 detail_title=_("Amount"),
                 addressees=tuple(addressees),
                 renewals=renewals,
+                earlier_debts=_load_earlier_debts(session, renewals),
                 credits=credits,
                 activity_names=load_activity_names(session),
             )
@@ -403,6 +407,18 @@ def _format_unsent_calls_warning(session: Session, late: Iterable[DueRow]) -> st
         year=last.label,
     )
     return warning if session.scalar(mailings) is None else ""
+
+
+def _load_earlier_debts(session: Session, renewals: Mapping[int, PlannedDue]) -> dict[int, Decimal]:
+    """Load by reader what those who would renew owe for earlier seasons, apart from what held cheques cover."""
+    party_ids = [party_id for due in renewals.values() for party_id in due.party_ids]
+    charges = queries.load_open_charges(session, party_ids, with_covered=True)
+    held = load_held_amounts(session)
+    debts = {}
+    for reader_id, due in renewals.items():
+        earlier = {charge for id_ in due.party_ids for charge in charges.get(id_, ()) if charge.year < due.year}
+        debts[reader_id] = sum((max(charge.balance, ZERO) for charge in apply_allocations(earlier, held)), ZERO)
+    return debts
 
 
 def _load_recent_messages(

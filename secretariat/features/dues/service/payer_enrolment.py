@@ -6,6 +6,8 @@ from decimal import Decimal
 
 from sqlalchemy import select
 
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_list
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Enrolment
@@ -14,6 +16,7 @@ from secretariat.features.dues.queries.expected_dues import (
     load_expected_charges,
     load_payment_season,
 )
+from secretariat.features.dues.queries.rates import load_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rules import Charge, split_payment
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
@@ -89,6 +92,22 @@ class PayerEnrolment:
             enrolment.payment_id = by_due.get(enrolment.due_id or 0)
             enrolment.is_from_payment = enrolment.payment_id is not None
         return [enrolment.id for enrolment in self._enrolments if not enrolment.is_from_payment]
+
+    def label_payments(self, payments: Sequence[tuple[str, str]]) -> None:
+        """Name the enrolments, if any, in the label of the payments, each given as (payer, formatted amount)."""
+        if not (self._enrolments and payments):
+            return
+        years = sorted({enrolment.year for enrolment in self._enrolments})
+        year = format_list([load_season(self._unit.session, start).label for start in years])
+        name, amount = payments[0]
+        if len(payments) > 1:
+            self._unit.label(N_("{count} payments recorded, with enrolment for {year}"), count=len(payments), year=year)
+        elif len(self._enrolments) > 1:
+            message = N_("Payment of {amount} recorded for {name}, with {count} enrolments for {year}")
+            self._unit.label(message, amount=amount, name=name, count=len(self._enrolments), year=year)
+        else:
+            message = N_("Payment of {amount} recorded for {name}, with enrolment for {year}")
+            self._unit.label(message, amount=amount, name=name, year=year)
 
     def _create_due(self, charge_id: int) -> int:
         party_id, year = decode_expected_id(charge_id)

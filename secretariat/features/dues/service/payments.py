@@ -273,10 +273,12 @@ class PaymentActions(BaseService):
     payers = query_method(queries.load_payer_rows)
     payment_destinations = query_method(load_payment_destinations)
 
-    def payment_draft(self, party_id: int, year: int | None = None, *, for_debts: bool = False) -> PaymentDraft:
+    def payment_draft(
+        self, party_id: int, year: int | None = None, choices: FullPaymentChoices = _AS_PROPOSED
+    ) -> PaymentDraft:
         """Load the initial data of the payment form for a member; fail if the member no longer exists."""
         with self._store.read() as unit:
-            return queries.load_payment_draft(unit.session, party_id, self._today(unit), year, for_debts=for_debts)
+            return queries.load_payment_draft(unit.session, party_id, self._today(unit), year, choices)
 
     def record_payment(self, command: RecordPayment) -> int:
         """Record a payment, allocate it to what is owed, and return its id.
@@ -309,6 +311,8 @@ class PaymentActions(BaseService):
             if owed != command.owed:
                 raise build_balance_changed_error(name, owed, currency)
         enrolment = PayerEnrolment(unit, command.paid_on)
+        for year, member_ids in sorted((command.renewals or {}).items()):
+            enrolment.enrol(member_ids, year, with_household=False)
         first_ids: list[int] = []
         if command.allocation is not None:
             command = replace(command, allocation=enrolment.create_dues(command.allocation))
@@ -320,9 +324,10 @@ class PaymentActions(BaseService):
         for column, value in (Payment.column_values(command) | {"operation": payment.operation}).items():
             setattr(payment, column, value)
         save_payment(unit, payment, build_splits(split, _load_rest_category_id(unit, command)))
-        enrolment.link_payments([payment.id])
+        unlinked_ids = enrolment.link_payments([payment.id])
+        enrolment.label_payments([(name, format_money(command.amount, currency))])
         if corrected is None:
-            unit.set_undo_handler(PAYMENTS_COUNTER, first_id=payment.id, last_id=payment.id)
+            unit.set_undo_handler(PAYMENTS_COUNTER, first_id=payment.id, last_id=payment.id, enrolment_ids=unlinked_ids)
         return payment.id
 
     def record_payments(self, commands: Sequence[RecordPayment], progress: Progress | None = None) -> int:
@@ -369,6 +374,7 @@ class PaymentActions(BaseService):
                     enrolment.enrol([member.party_id for member in members], paid_year, with_household=False)
                     label_enrolments(unit, [member.name for member in members], plan.labels[paid_year])
             ids = []
+            payments = []
             for party_id, charges in plan.charges.items():
                 parts = {charge.id: charge.balance for charge in charges}
                 if amount := sum(parts.values(), ZERO):
@@ -381,9 +387,11 @@ class PaymentActions(BaseService):
                         is_another=True,
                     )
                     ids.append(self._save_payment(unit, command))
+                    payments.append((plan.names[party_id], format_money(amount, plan.currency)))
             unlinked_ids = enrolment.link_payments(ids)
             if len(ids) > 1:
                 unit.label(N_("{count} payments recorded"), count=len(ids))
+            enrolment.label_payments(payments)
             if ids:
                 unit.set_undo_handler(PAYMENTS_COUNTER, first_id=ids[0], last_id=ids[-1], enrolment_ids=unlinked_ids)
             return len(ids)

@@ -34,6 +34,7 @@ from secretariat.features.dues.routes import (
 )
 from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import CollectionStatus, DebtRow, DebtsDetail
+from secretariat.features.dues.rows.enrolment_plans import DEBT_CHOICES
 from secretariat.features.dues.rules.expected_payments import compute_overdue_amount
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason, ReminderLevel
 from secretariat.features.dues.rules.scale_brackets import format_bracket
@@ -628,7 +629,7 @@ class DebtsView(QWidget):
     @cached_property
     def payment_controller(self) -> PaymentPanelController:
         """Return the controller of the payment panel, creating it on first use."""
-        controller = PaymentPanelController(self._context, self, for_debts=True)
+        controller = PaymentPanelController(self._context, self, get_choices=lambda: DEBT_CHOICES)
         add_page(self._record, controller.panel)
         controller.panel.closed.connect(self._back_to_list)
         controller.done.connect(self._back_to_list)
@@ -808,7 +809,7 @@ class DebtsView(QWidget):
         menu, party_ids = self.list.table.create_context_menu(rows), [row.id for row in rows]
         mark_paid = menu.addAction(
             _("Has paid…"),
-            lambda: ask_and_mark_paid(self, self._context, party_ids, for_debts=True),
+            lambda: ask_and_mark_paid(self, self._context, party_ids, choices=DEBT_CHOICES),
             needs=Permission.MONEY,
         )
         mark_paid.setEnabled(self.inspector.pay.isEnabled() and all(row.is_for_dues for row in rows))

@@ -22,6 +22,7 @@ from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rows import OpenDue, PaymentDraft
 from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentDestinations
+from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices
 from secretariat.features.dues.rules import PaymentSplit, apply_allocations, split_payment
 from secretariat.features.dues.service.payments import build_balance_changed_error
 from secretariat.features.finance.rules import ZERO, CategoryKey, PaymentMethod
@@ -36,7 +37,6 @@ from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
-    Pill,
     button,
     clear_layout,
     column,
@@ -75,15 +75,16 @@ class _AllocationLine(QWidget):
         self.due = due
         self.box = QCheckBox(self)
         self.box.setVisible(can_untick or not due.is_proposed)
-        self.box.setAccessibleName(_("Pay {reference}", reference=due.reference or due.label))
+        name = format_list(list(due.enrollees.values())) if due.is_for_housemate else due.label
+        self.box.setAccessibleName(_("Pay {reference}", reference=name))
+        self.setToolTip(due.reference)
         self.box.toggled.connect(lambda _on: self.ticked.emit())
         self.part = label("", "strong")
         self.rest = label("", "strong")
         self.setLayout(
             row(
                 self.box,
-                *([Pill(due.reference, small=True)] if due.reference and due.charge.is_due else []),
-                (ElidedLabel(due.label, "small"), 1),
+                (ElidedLabel(name, "small"), 1),
                 self.part,
                 4,
                 self.rest,
@@ -151,7 +152,9 @@ class AllocationCard(Panel):
         hint = "" if debts else _("This member owes nothing.")
         if draft.credit:
             hint = " ".join((hint, _("Credit: {amount}.", amount=format_money(draft.credit, draft.currency)))).strip()
-        if household := list(dict.fromkeys(name for due in draft.dues for name in due.household)):
+        own = [due for due in draft.dues if not due.is_for_housemate]
+        names = {id_: name for due in own for id_, name in due.enrollees.items() if id_ != draft.party_id}
+        if household := list(names.values()):
             hint = " ".join((hint, _("Renewing also enrols {names}.", names=format_list(household)))).strip()
         self.hint_label.setText(hint)
         self.hint_label.setVisible(bool(hint))
@@ -169,7 +172,7 @@ class AllocationCard(Panel):
         used = ZERO
         for due in (line.due for line in self._lines if line.box.isChecked()):
             taken = ZERO
-            if due.charge.id < 0:
+            if due.charge.id < 0 and not due.is_for_housemate:
                 taken = min(used, due.charge.paid)
                 used += due.charge.paid - taken
             charge = replace(due.charge, paid=due.charge.paid - taken)
@@ -180,11 +183,25 @@ class AllocationCard(Panel):
         """Split the payment amount among the ticked dues, oldest first, if possible around held cheques."""
         dues = self._list_ticked()
         # A season that leaves the credit to another is paid last, even if the amount is exactly its own.
-        first_ids = [line.due.charge.id for line in self._lines if line.due in dues]
+        first_ids = [line.due.charge.id for line in self._lines if line.due in dues and not line.due.is_for_housemate]
         charges = [due.charge for due in dues]
         uncovered = apply_allocations(charges, {due.charge.id: due.held for due in dues})
         splits = [split_payment(self._amount or ZERO, debts, first_ids=first_ids) for debts in (uncovered, charges)]
         return min(splits, key=lambda split: split.rest)
+
+    def compute_renewals(self) -> dict[int, tuple[int, ...]]:
+        """Return by year whom the payment enrols: those it pays for and, with them, those who have nothing to pay."""
+        parts = self.compute_split().parts
+        dues = [due for due in self._list_ticked() if due.enrollees]
+        renewals: dict[int, tuple[int, ...]] = {due.charge.year: () for due in dues if due.charge.id in parts}
+        for due in dues:
+            if due.charge.year in renewals and (due.charge.id in parts or not due.charge.balance):
+                renewals[due.charge.year] += tuple(due.enrollees)
+        return renewals
+
+    @property
+    def has_choice(self) -> bool:
+        return any(not line.box.isHidden() for line in self._lines)
 
     @property
     def expected(self) -> Decimal:
@@ -309,7 +326,6 @@ class PaymentPanel(SidePanel):
     def _build(self) -> None:
         entry = self._entry = Panel("surface", margins=(16, 4, 16, 14), spacing=12)
         self._record_row = wrap_layout(row(self.record, KeyCap("Ctrl+Return"), None, spacing=8))
-        # The button stays above the dues so that it does not move between consecutive cheques.
         entry.add(self.form, self._record_row, self.strip, self.allocation)
         self.add_section(entry, rule=False)
         self.body.add(None)
@@ -323,8 +339,17 @@ class PaymentPanel(SidePanel):
         self.form.submitted.connect(self.submit)
         self.method.value_changed.connect(self._show_method_fields)
         self.payer.value_changed.connect(self._on_payer_changed)
+        self.allocation.changed.connect(self._place_allocation)
         self.allocation.ticked.connect(self._suggest_amount)
         self.allocation.changed.connect(lambda: self.strip.set_result("bad", ""))
+
+    def _place_allocation(self) -> None:
+        """Put a choice of dues above the button. Otherwise the button does not move between consecutive cheques."""
+        content = self._entry.content
+        index = 1 if self.allocation.has_choice else content.count() - 1
+        if content.indexOf(self.allocation) != index:
+            content.removeWidget(self.allocation)
+            content.insertWidget(index, self.allocation)
 
     # Updates from the page
 
@@ -468,6 +493,7 @@ class PaymentPanel(SidePanel):
             bank=values["bank"] if is_cheque else "",
             reference="" if is_cheque else values["reference"],
             allocation=self.allocation.compute_split().parts if self._draft is not None else None,
+            renewals=self.allocation.compute_renewals() or None,
             keep_credit=self.allocation.excess > 0,
             rest_category=CategoryKey.GIFTS if self.allocation.excess and self.allocation.gift.isChecked() else None,
             account_id=values["account_id"],
@@ -483,6 +509,7 @@ class PaymentPanel(SidePanel):
                 self._heading.addWidget(self._record_row)
             else:
                 self._entry.content.insertWidget(1, self._record_row)
+                self._place_allocation()
             set_layout_spacing(self._entry.content, 16, 0 if is_low else 4, 16, 14, spacing=6 if is_low else 12)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
@@ -523,9 +550,17 @@ class PaymentPanelController(QObject):
 
     done = Signal()
 
-    def __init__(self, context: UiContext, view: QWidget, year: int | None = None, *, for_debts: bool = False) -> None:
+    def __init__(
+        self,
+        context: UiContext,
+        view: QWidget,
+        year: int | None = None,
+        *,
+        get_choices: Callable[[], FullPaymentChoices] = lambda: SEASON_CHOICES,
+    ) -> None:
         super().__init__(view)
-        self._for_debts = for_debts
+        self._get_choices = get_choices
+        self._dialog_choices: dict[int, FullPaymentChoices | None] = {}  # by party id
         self.year = year  # the season on screen; call ``refresh`` after changing it
         self._context, self._view, self._app = context, view, context.opened
         self.panel = PaymentPanel(context)
@@ -541,16 +576,18 @@ class PaymentPanelController(QObject):
         """Load a member's open dues in the background and pass them to ``show``, or to the panel."""
         app = self._app
         year = self.year
+        choices = self._dialog_choices.get(party_id) or self._get_choices()
         return act(
             self._context,
-            lambda _progress: app.dues.payment_draft(party_id, year, for_debts=self._for_debts),
+            lambda _progress: app.dues.payment_draft(party_id, year, choices),
             on_done=show or self.panel.set_draft,
             owner=self._view,
         )
 
     @needs(Permission.MONEY)
-    def begin_entry(self, party_id: int) -> None:
+    def begin_entry(self, party_id: int, choices: FullPaymentChoices | None = None) -> None:
         """Load a member's open dues into the payment panel and focus its first field."""
+        self._dialog_choices = {party_id: choices}
 
         def on_loaded(draft: PaymentDraft) -> None:
             self.panel.set_draft(draft)
@@ -578,6 +615,7 @@ class PaymentPanelController(QObject):
                 self._record(replace(command, is_another=True))
 
         def on_recorded(_payment_id: object) -> None:
+            self._dialog_choices.clear()
             self.panel.clear_after_recording()
             self.done.emit()
 

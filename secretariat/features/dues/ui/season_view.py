@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from functools import partial
 from operator import attrgetter
 from typing import TYPE_CHECKING, Literal
@@ -10,6 +11,7 @@ from typing import TYPE_CHECKING, Literal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.roles import Permission
@@ -31,6 +33,7 @@ from secretariat.features.dues.routes import (
     SendRenewalLettersRoute,
 )
 from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
 from secretariat.features.dues.ui.campaign_actions import CampaignController
@@ -106,7 +109,7 @@ class SeasonView(QWidget):
         self.enrol_with_credit = button(_("Use the credit…"), compact=True, on=self._enrol_credit_holders)
         self.credit_offer.add_action(self.enrol_with_credit)
         self._build_list()
-        self.payment_controller = PaymentPanelController(context, self)
+        self.payment_controller = PaymentPanelController(context, self, get_choices=self._get_payment_choices)
         self.payment = self.payment_controller.panel
         self.year_actions = CampaignController(context, self)
         self._empty = EmptyState("euro", "")
@@ -337,13 +340,13 @@ class SeasonView(QWidget):
             case MemberDuesRoute(party_id):
                 self.live.call_when_loaded(lambda: self._show_member(party_id))
             case NewPaymentRoute(int(party_id), int(paid_year)):
-                self._enter_season_payment(party_id, paid_year)
+                self._enter_season_payment(route, party_id, paid_year)
             case NewPaymentRoute(int(party_id)):
                 dues = self._context.opened.dues
                 act(
                     self._context,
                     lambda _progress: dues.payment_draft(party_id).proposed_year,
-                    on_done=lambda proposed_year: self._enter_season_payment(party_id, proposed_year),
+                    on_done=lambda proposed_year: self._enter_season_payment(route, party_id, proposed_year),
                     owner=self,
                 )
             case NewCampaignRoute():
@@ -354,9 +357,10 @@ class SeasonView(QWidget):
             case DuesRoute():
                 self.show_year(None)
 
-    def _enter_season_payment(self, party_id: int, year: int | None) -> None:
+    def _enter_season_payment(self, route: Route, party_id: int, year: int | None) -> None:
+        choices = copy_fields(FullPaymentChoices, route, with_housemates=True, for_debts=False)
         self.show_year(year)
-        self.live.call_when_loaded(lambda: self.enter_payment(party_id))
+        self.live.call_when_loaded(lambda: self.enter_payment(party_id, choices))
 
     def _show_debtors(self) -> None:
         totals = self.season.totals
@@ -407,7 +411,15 @@ class SeasonView(QWidget):
     def mark_selection_paid(self) -> None:
         """Ask how and when the selected members paid for the season."""
         if members := self._get_selection(_("Select the members who have paid first.")):
-            ask_and_mark_paid(self, self._context, [member.id for member in members], self.season.year)
+            party_ids = [member.id for member in members]
+            ask_and_mark_paid(self, self._context, party_ids, self.season.year, choices=self._get_payment_choices())
+
+    def _get_payment_choices(self) -> FullPaymentChoices:
+        """Return what a payment is for at first: the season or, under their filter, the earlier debts alone."""
+        if self.list.chips.current() != EARLIER:
+            return SEASON_CHOICES
+        years = frozenset(year for year in self.season.labels if year < self.season.year)
+        return replace(SEASON_CHOICES, debt_years=years, with_season=False)
 
     @needs(Permission.MONEY)
     def _remind(self, members: Sequence[SeasonMemberRow]) -> None:
@@ -454,11 +466,15 @@ class SeasonView(QWidget):
             name=members[0].name,
         )
         text = ngettext(
-            "This member will owe nothing for {year}. The record is kept.",
-            "These members will owe nothing for {year}. Their records are kept.",
+            "This member will not be renewed for {year}. The record is kept.",
+            "These members will not be renewed for {year}. Their records are kept.",
             len(members),
             year=season.label,
         )
+        # Housemates share a debt, which counts once.
+        if debts := {due.id: due.balance for member in members for due in member.earlier_dues}:
+            amount = format_money(sum(debts.values(), ZERO), season.currency)
+            text += " " + _("{amount} is still owed for earlier seasons.", amount=amount)
         # Those who are not coming back next season stay members until it starts.
         left_on = max(season.on, season.period.starts_on)
         if self._context.ask(self, title, text, verb=_("Record the departure"), is_final=False):
@@ -475,12 +491,12 @@ class SeasonView(QWidget):
             open_new_season_dialog(self, self._context)
 
     @needs(Permission.MONEY)
-    def enter_payment(self, party_id: int) -> None:
+    def enter_payment(self, party_id: int, choices: FullPaymentChoices | None = None) -> None:
         """Open the full payment form for a member, listed or not."""
         self._select_member(party_id)
         self._selection_timer.stop()
         self._split.show_record()
-        self.payment_controller.begin_entry(party_id)
+        self.payment_controller.begin_entry(party_id, choices)
 
     @needs(Permission.MONEY)
     def new_record(self) -> None:

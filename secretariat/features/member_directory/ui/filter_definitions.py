@@ -72,7 +72,7 @@ def format_state_chip(state: str) -> str:
         ALL: pgettext("members", "All"),
         UP_TO_DATE: _("Nothing overdue"),
         LATE: _("Late"),
-        UNPAID: _("Not paid"),
+        UNPAID: _("With a debt"),  # of any season, unlike « Pas payé » in the list of dues
         NOT_RENEWED: _("To renew"),
         CANDIDATES: _("Candidates"),
         FORMER: pgettext("members", "Former"),

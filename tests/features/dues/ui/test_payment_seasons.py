@@ -81,7 +81,7 @@ def test_the_panel_pays_the_season_on_screen_and_its_amount_follows_the_ticks(
     panel.set_today(app.today)
     controller.begin_entry(club.paul)
     club.settle()
-    debt = next(box for box in panel.findChildren(QCheckBox) if "COT-2026" in box.accessibleName())
+    debt = next(box for box in panel.findChildren(QCheckBox) if "2026-2027" in box.accessibleName())
     debt.click()
     assert panel.amount.value() == 80
     debt.click()

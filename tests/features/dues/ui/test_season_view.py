@@ -15,6 +15,7 @@ from pytestqt.qtbot import QtBot
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import NewPaymentRoute, Route
+from secretariat.db.change_feed import Changes
 from secretariat.features.dues.commands import CancelDue, RecordPayment, StartSeason
 from secretariat.features.dues.dashboard import build_dues_figure, iter_debt_todos, load_campaign_todos
 from secretariat.features.dues.routes import (
@@ -27,13 +28,15 @@ from secretariat.features.dues.routes import (
 )
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.dues.search import load_overdue_details
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
+from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector, PaymentPanel
 from secretariat.features.dues.ui.rates_view import NewSeasonDialog
-from secretariat.features.dues.ui.season_columns import TO_RENEW
+from secretariat.features.dues.ui.season_columns import EARLIER, TO_RENEW
 from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog
 from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.member_directory.ui.filter_definitions import format_state_chip
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.discounts import Discount
@@ -42,6 +45,7 @@ from secretariat.ui.context import make_context
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.theme import Theme
 from tests.helpers.club import create_club
+from tests.helpers.families import add_person
 from tests.helpers.ui.dues_page import app  # noqa: F401
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 
@@ -333,3 +337,107 @@ def test_the_payment_methods_are_whole_words_that_fit_the_side_panel(club: Club)
     selector.show()
     assert "Prélèvement" in [part.text() for part in selector.findChildren(QPushButton)]
     assert selector.sizeHint().width() <= 320
+
+
+def open_panel_from_dialog(club: Club) -> PaymentPanel:
+    club.settle()
+    club.click(club.page.findChild(MarkPaidDialog).other_amount)
+    club.page.go_to(club.routes[-1])
+    club.settle()
+    return club.view.payment
+
+
+@pytest.mark.parametrize("in_panel", [False, True])
+def test_the_list_of_earlier_debts_collects_the_debt_without_enrolling(club: Club, in_panel: bool) -> None:
+    club.move_to(date(2027, 9, 20))
+    club.view.list.select_filter(EARLIER)
+    club.choose_action("Alice", "A payé…")
+    save = club.page.findChild(MarkPaidDialog).save_button
+    if in_panel:
+        panel = open_panel_from_dialog(club)
+        save = panel.record
+        assert panel.allocation.y() < save.parentWidget().y()
+    club.click(save)
+    assert [(due.year, due.balance) for due in club.app.dues.member_dues(club.ids["Alice"])] == [(2026, 0)]
+
+
+def test_the_season_can_be_unticked_to_pay_only_an_earlier_debt(club: Club) -> None:
+    club.move_to(date(2027, 9, 20))
+    club.choose_action("Alice", "A payé…")
+    dialog = club.page.findChild(MarkPaidDialog)
+    dialog.season_box.click()
+    dialog.debt_boxes[2026].click()
+    club.click(open_panel_from_dialog(club).record)
+    assert [(due.year, due.balance) for due in club.app.dues.member_dues(club.ids["Alice"])] == [(2026, 0)]
+
+
+def test_one_cheque_in_the_panel_renews_the_family_and_says_so(club: Club) -> None:
+    club.app.members.group_into_household([club.ids[name] for name in ("Alice", "Bruno", "Emma")])
+    club.open_next_season()
+    club.choose_action("Alice", "A payé…")
+    panel = open_panel_from_dialog(club)
+    assert panel.amount.value() == 65
+    changes: list[Changes] = []
+    club.app.changes.subscribe(changes.append)
+    club.click(panel.record)
+    assert [club.statuses()[name] for name in ("Alice", "Bruno", "Emma")] == ["Payé", "Payé", "Gratuit"]
+    assert flat(changes[0].label).endswith("avec 3 inscriptions pour 2027-2028")
+    club.app.undo()
+    assert club.app.dues.season_totals(2027).expected.count == 5
+
+
+@pytest.mark.parametrize(("payer", "housemate"), [("Alice", "Bruno"), ("Denis", "Claire")])
+def test_a_housemate_unticked_in_the_dialog_stays_so_in_the_panel(club: Club, payer: str, housemate: str) -> None:
+    club.app.members.group_into_household([club.ids["Alice"], club.ids["Bruno"]])
+    club.open_next_season()
+    club.choose_action(payer, "A payé…")
+    club.page.findChild(MarkPaidDialog).housemate_boxes[(club.ids[housemate],)].click()
+    club.click(open_panel_from_dialog(club).record)
+    assert club.statuses() == dict.fromkeys(RATES, "À renouveler") | {payer: "Payé"}
+
+
+def test_the_home_page_counts_the_earlier_debt_of_a_member_who_left(club: Club) -> None:
+    add_person(club.app, "Zoé Petit", email="zoe@example.org")
+    club.move_to(date(2027, 9, 20))
+    club.choose_action("Alice", "Enregistrer le départ…")
+    (late,) = iter_debt_todos(club.app.dues.debts_detail())
+    assert flat(late.detail) == "Dettes antérieures : 170,00 €"
+
+
+def test_not_paid_means_the_running_season_everywhere(club: Club) -> None:
+    club.move_to(date(2027, 9, 20))
+    club.app.dues.enrol([club.ids["Bruno"]])
+    detail = load_overdue_details(club.app)[LateDuesRoute()]
+    assert flat(detail) == "1 adhérent, 25,00 € · Dettes antérieures : 130,00 €"
+    assert format_state_chip("unpaid") == "Avec une dette"
+
+
+def test_a_departure_names_the_debt_that_remains(club: Club) -> None:
+    texts: list[str] = []
+    club.context.ask = lambda _parent, _title, text, **_options: texts.append(flat(text))
+    club.move_to(date(2027, 9, 20))
+    club.choose_action("Denis", "Enregistrer le départ…")
+    assert texts[0].endswith("Il reste 65,00 € à payer pour les saisons précédentes.")
+
+
+def test_the_home_page_suggests_opening_the_new_season_in_june(club: Club) -> None:
+    assert [todo.title for todo in load_campaign_todos(club.app, club.app.today)] == ["Ouvrir la saison 2027-2028"]
+
+
+def test_enrolling_names_the_activities_in_the_amount(club: Club) -> None:
+    club.app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    club.ids["Zoé"] = add_person(club.app, "Zoé Petit", activity_ids=(club.app.dues.activities()[0].activity_id,))
+    club.open_next_season()
+    club.choose_action("Zoé", "Réinscrire")
+    dialog = club.page.findChild(EnrolDialog)
+    assert dialog.model.rows[0].rate == "Normal + Piano"
+    dialog.reject()
+
+
+def test_a_member_whose_rate_was_dropped_stays_in_next_seasons_list(club: Club) -> None:
+    club.app.dues.mark_paid([club.ids["Bruno"]], PaymentMethod.CASH, club.app.today)
+    rates = tuple(rate for rate in club.app.dues.rates() if rate.name != "Réduit")
+    club.app.dues.start_season(StartSeason(year=2027, rates=rates))
+    club.page.go_to(CampaignYearRoute(2027))
+    club.settle()
+    assert club.statuses()["Bruno"] == "Sans tarif"

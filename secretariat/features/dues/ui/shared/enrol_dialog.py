@@ -14,6 +14,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.roles import Permission
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue
+from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -70,8 +71,8 @@ class EnrolDialog(ModalDialog):
         columns = (
             checkbox_column(self._is_ticked),
             TableColumn(key="name", title=lambda: _("Member"), kind="strong", width=200, stretch=1),
-            TableColumn(key="rate", title=lambda: _("Rate"), width=130),
-            TableColumn(key="amount", title=lambda: _("Amount"), kind="amount", width=290, is_sortable=False),
+            TableColumn(key="rate", title=lambda: _("Rate"), tip=lambda member: member.rate, width=220),
+            TableColumn(key="amount", title=lambda: _("Amount"), kind="amount", width=220, is_sortable=False),
         )
         self.model = RowTableModel(columns)
         self.table = CheckableTableView(self.model, self._is_ticked, row_height=32, name=_("Members"))
@@ -119,10 +120,13 @@ class EnrolDialog(ModalDialog):
         party_ids = self._party_ids
         unticked_ids = frozenset(self._unticked_ids)
         self.save_button.setEnabled(False)
-        self._live.set_query(lambda app: _load_plans(app, party_ids, unticked_ids, year), self._show_plans)
+        self._live.set_query(
+            lambda app: (*_load_plans(app, party_ids, unticked_ids, year), app.dues.season_draft(year).activities),
+            self._show_plans,
+        )
 
-    def _show_plans(self, plans: tuple[EnrolmentPlan, EnrolmentPlan]) -> None:
-        proposed, ticked = plans
+    def _show_plans(self, loaded: tuple[EnrolmentPlan, EnrolmentPlan, Sequence[PricedActivity]]) -> None:
+        proposed, ticked, activities = loaded
         self._plan = ticked
         dues = ticked.by_party
         season = ticked.terms.label
@@ -130,7 +134,8 @@ class EnrolDialog(ModalDialog):
         for due in (*proposed.dues, *proposed.free):
             for member in due.enrollees:
                 amount = _format_amount(dues.get(member.party_id), member.party_id, ticked.currency)
-                candidates.append(_Candidate(member.party_id, member.name, due.category, amount))
+                taken = [activity.name for activity in activities if activity.activity_id in member.activities]
+                candidates.append(_Candidate(member.party_id, member.name, " + ".join((due.category, *taken)), amount))
         self.model.replace(candidates)
         self.title.setText(_("Enrol again for {year}", year=season))
         count = ngettext("{count} member", "{count} members", len(dues))

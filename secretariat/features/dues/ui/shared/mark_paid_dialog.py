@@ -12,12 +12,13 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.roles import Permission
 from secretariat.core.routes import NewPaymentRoute
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices, FullPaymentPlan
+from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices, FullPaymentPlan
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.ui.actions import act, submit_form_command
@@ -48,15 +49,19 @@ class _Proposal:
 
 @needs(Permission.MONEY)
 def ask_and_mark_paid(
-    parent: QWidget, context: UiContext, party_ids: Collection[int], year: int | None = None, *, for_debts: bool = False
+    parent: QWidget,
+    context: UiContext,
+    party_ids: Collection[int],
+    year: int | None = None,
+    *,
+    choices: FullPaymentChoices = SEASON_CHOICES,
 ) -> None:
     """Open « A payé » for members, or say that they have nothing to pay.
 
-    ``year`` is the season on screen, if any; ``for_debts`` says that the screen shows debts instead.
+    ``year`` is the season on screen, if any; ``choices`` say what is ticked at first.
     """
     app = context.opened
     ids = tuple(party_ids)
-    choices = FullPaymentChoices(with_housemates=True, for_debts=for_debts)
 
     def open_dialog(proposal: _Proposal) -> None:
         if proposal.plan.names:
@@ -100,6 +105,7 @@ class MarkPaidDialog(ModalDialog):
             self.season.chosen.connect(self._change_season)
             self.body.addWidget(self.season)
         self.summary = label("", wrap=True)
+        self.season_box: QCheckBox | None = None
         self.housemate_boxes: dict[tuple[int, ...], QCheckBox] = {}
         self.debt_boxes: dict[int, QCheckBox] = {}
         self._boxes = column(spacing=4)
@@ -154,11 +160,17 @@ class MarkPaidDialog(ModalDialog):
         self.summary.setText(_format_summary(plan))
         if not (self.housemate_boxes or self.debt_boxes):
             self._add_boxes(plan)
+        for box in self.housemate_boxes.values():
+            set_shown(box, self._choices.with_season)
         self.form.setEnabled(plan.total > 0)
         set_shown(self.other_amount, len(plan.names) == 1)
         self.save_button.setEnabled(bool(plan.charges))
 
     def _add_boxes(self, plan: FullPaymentPlan) -> None:
+        if plan.debts and plan.season_years:
+            seasons = format_list([plan.labels[year] for year in plan.season_years])
+            text = pgettext("column", "Dues {year}", year=seasons)
+            self.season_box = self._add_box(text, is_ticked=self._choices.with_season)
         groups: list[tuple[int, ...]] = [(party_id,) for party_id in plan.housemates]
         if len(groups) > _MAX_HOUSEMATE_BOXES:
             groups = [tuple(plan.housemates)]
@@ -168,8 +180,8 @@ class MarkPaidDialog(ModalDialog):
             self.housemate_boxes[party_ids] = self._add_box(text, is_ticked=True)
         for year, owed in sorted(plan.debts.items()):
             amount = format_money(owed, plan.currency)
-            text = _("Add the {amount} still owed for {year}", amount=amount, year=plan.labels[year])
-            self.debt_boxes[year] = self._add_box(text, is_ticked=False)
+            text = _("Debt for {year}: {amount}", amount=amount, year=plan.labels[year])
+            self.debt_boxes[year] = self._add_box(text, is_ticked=year in self._choices.debt_years)
 
     def _add_box(self, text: str, *, is_ticked: bool) -> QCheckBox:
         box = QCheckBox(text.replace("&", "&&"), self)
@@ -181,6 +193,7 @@ class MarkPaidDialog(ModalDialog):
     def _change_season(self, key: str) -> None:
         self._year = int(key)
         clear_layout(self._boxes)
+        self.season_box = None
         self.housemate_boxes.clear()
         self.debt_boxes.clear()
         self._reload()
@@ -189,7 +202,8 @@ class MarkPaidDialog(ModalDialog):
         """Compute the amount for what is ticked; nothing can be saved until it is shown."""
         left_out_ids = frozenset(id_ for ids, box in self.housemate_boxes.items() if not box.isChecked() for id_ in ids)
         debt_years = frozenset(year for year, box in self.debt_boxes.items() if box.isChecked())
-        choices = replace(self._choices, left_out_ids=left_out_ids, debt_years=debt_years)
+        with_season = self.season_box is None or self.season_box.isChecked()
+        choices = replace(self._choices, left_out_ids=left_out_ids, debt_years=debt_years, with_season=with_season)
         self._choices = choices
         self.save_button.setEnabled(False)
         preview = partial(self._context.opened.dues.preview_mark_paid, self._party_ids, self._year, choices)
@@ -208,13 +222,15 @@ class MarkPaidDialog(ModalDialog):
         self.reject()
         (party_id,) = self._plan.names
         year = self._plan.years[0] if self._choices.for_debts else self._year
-        self._context.go_to(NewPaymentRoute(party_id, year))
+        self._context.go_to(copy_fields(NewPaymentRoute, self._choices, party_id=party_id, year=year))
 
 
 def _format_summary(plan: FullPaymentPlan) -> str:
-    if not plan.charges:
+    if not (plan.charges or plan.season_years):
         return _("There is nothing left to pay for this season.")
     text = _("Dues for {years}.", years=format_list([plan.labels[year] for year in plan.years]))
+    if plan.debts and plan.season_years:
+        text = _("Tick what was paid.")
     if plan.credit_used:
         text += " " + _("A credit of {amount} is deducted.", amount=format_money(plan.credit_used, plan.currency))
     return text
