@@ -179,7 +179,7 @@ def test_convocations_far_ahead_are_not_listed() -> None:
 
 
 def _debt(year: int, amount: int, days: int, **changes: Any) -> DebtRow:
-    due = SimpleNamespace(label=str(year), overdue=Decimal(amount), is_automatic=False)
+    due = SimpleNamespace(id=year, label=str(year), overdue=Decimal(amount), is_automatic=False)
     row = DebtRow(
         id=1,
         number="",

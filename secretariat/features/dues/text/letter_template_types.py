@@ -127,7 +127,12 @@ RENEWAL = TemplateType(
             "year": _YEAR,
             "period": _PERIOD,
             "membership": MergeField(label=N_("Membership to renew"), is_personal=True),
-            "earlier_debt": MergeField(label=N_("Earlier debts"), is_personal=True),
+            "earlier_debt": MergeField(
+                label=N_("Earlier debts"),
+                if_so=N_("the member has an earlier debt"),
+                if_not=N_("the member has no earlier debt"),
+                is_personal=True,
+            ),
             "expected": MergeField(label=N_("Amount expected"), is_personal=True),
             "credit": _CREDIT,
         },
