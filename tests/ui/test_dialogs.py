@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QApplication, QDialog, QWidget
 from shiboken6 import isValid
 
 from secretariat.core.encryption import EncryptionKey
+from secretariat.core.questions import ActionQuestion
 from secretariat.core.routes import HandoverRoute, MembersImportRoute, StatutesRoute
 from secretariat.db.journal_actions import JournalAction
 from secretariat.db.kept_versions import MissingActionsReport
@@ -28,6 +29,7 @@ from secretariat.features.dues.ui.rates_view import (
     open_activities_dialog,
     open_new_season_dialog,
 )
+from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog, ask_and_enrol
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
 from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
@@ -82,6 +84,7 @@ from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersD
 from secretariat.features.privacy.ui.retention_and_erasure import ErasureDialog, open_erasure_dialog
 from secretariat.features.related_members.ui import RelatedVotersDialog
 from secretariat.importing.ui.column_dialog import ColumnReviewDialog
+from secretariat.ui.dialogs.action_question import ActionQuestionDialog
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog, PasswordDialog
 from secretariat.ui.dialogs.form import FormDialog
@@ -285,6 +288,20 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     RequestAnnualDuesDialog: lambda window: window.go_to(NewCampaignRoute()),
     MarkPaidDialog: lambda window: ask_and_mark_paid(
         window, window.context, [window.context.opened.dues.debts()[0].party_id]
+    ),
+    EnrolDialog: lambda window: ask_and_enrol(
+        window,
+        window.context,
+        [row.id for row in window.context.opened.overview.rows()[:3]],
+        window.context.today().year + 1,
+    ),
+    ActionQuestionDialog: opened_by(
+        lambda window: ActionQuestionDialog(
+            window,
+            ActionQuestion(
+                title="Quelle saison ?", text="Elle est payée.", proposed="La prochaine", alternative="Celle-ci"
+            ),
+        )
     ),
     NewSeasonDialog: lambda window: open_new_season_dialog(window, window.context),
     ActivityPricesDialog: lambda window: open_activities_dialog(window, window.context, window.context.today().year),
