@@ -12,12 +12,17 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionQuestion:
-    """Hold a question and the labels of its two answers, all translated."""
+    """Hold a question and the labels of its two answers, all translated.
+
+    With ``highlights_alternative``, the window puts the alternative forward: it is the likelier answer, but must not
+    be taken unless somebody chooses it.
+    """
 
     title: str
     text: str
     proposed: str
     alternative: str
+    highlights_alternative: bool = False
 
 
 class UnansweredQuestionError(Exception):

@@ -559,3 +559,16 @@ def test_a_new_rate_for_an_unpaid_member_can_wait_once_the_next_season_is_open(
     with answering(lambda _question: waits):
         change_rate(app, anne, rates["Réduit"])
     assert amounts(app, anne) == {2026: owed, 2027: 25}
+
+
+def test_in_june_every_question_puts_the_coming_season_forward(
+    app: Application, rates: dict[str, int], piano: int
+) -> None:
+    anne = add_person(app, "Anne Roy")
+    app.dues.set_discount(SetDiscount(party_ids=(anne,), discount=Discount(percent=50), year=2027))
+    app.dues.mark_paid([anne], PaymentMethod.CHEQUE, app.today, 2027)
+    with answering(lambda question: question.highlights_alternative):
+        give_discount(app, anne, Discount(percent=50, reason="Arbitre"))
+        app.members.bulk_change(BulkChange(party_ids=(anne,), add_activity_ids=(piano,)))
+        paul = add_person(app, "Paul Fabre")
+    assert (amounts(app, anne), amounts(app, paul)) == ({2026: 40, 2027: 95}, {2027: 40})

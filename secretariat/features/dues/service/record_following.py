@@ -1,6 +1,6 @@
 """Enrol new members, and let the enrolments of seasons that are not over follow changes to the members' records."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -27,6 +27,7 @@ from secretariat.features.dues.queries.record_changes import RecordChanges, load
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
+from secretariat.features.dues.rules.season_change import is_ending
 from secretariat.features.dues.service.due_changes import set_holder
 from secretariat.features.dues.service.enrolling import enrol
 from secretariat.features.dues.service.repricing import (
@@ -85,7 +86,7 @@ def follow_discounts(unit: WriteUnit, party_ids: Collection[int], year: int) -> 
     changes = RecordChanges(discounts=dict.fromkeys(party_ids))
     for open_year in list_open_years(unit.session, load_today(unit)):
         if open_year >= year:
-            _follow_edits(unit, open_year, changes, None)
+            _follow_edits(unit, open_year, changes, None, is_season_named=True)
     unit.session.info[_FOLLOWED_COUNT] = len(unit.row_changes)
 
 
@@ -119,7 +120,8 @@ def ask_about_season(unit: WriteUnit, year: int, changes: Sequence[DuesChange]) 
     """Ask whether changes to protected dues count for their season; the proposed answer is to wait for the next."""
     period = load_season(unit.session, year)
     season = period.label
-    if period.starts_on > load_today(unit):
+    is_next = period.starts_on > load_today(unit)
+    if is_next:
         alternative = _("As early as {season}", season=season)
     else:
         alternative = _("This season ({season})", season=season)
@@ -128,22 +130,21 @@ def ask_about_season(unit: WriteUnit, year: int, changes: Sequence[DuesChange]) 
         text=format_changes(changes, season),
         proposed=_("From {season} on", season=load_season(unit.session, year + 1).label),
         alternative=alternative,
+        highlights_alternative=is_next,
     )
     return chooses_alternative(question)
 
 
 def _follow_edits(
-    unit: WriteUnit, year: int, changes: RecordChanges, approve: ChangeApproval | None
+    unit: WriteUnit, year: int, changes: RecordChanges, approve: ChangeApproval | None, *, is_season_named: bool = False
 ) -> list[DuesChange]:
     """Copy to a season's enrolments only what changed, since the rest of a record may be meant for a later season."""
     session = unit.session
     repricing = Repricing(unit, year, changes.edited_ids)
     activity_ids = load_member_activity_ids(session) if changes.activities else {}
     discounts = load_discounts(session) if changes.discounts else {}
-    party_ids = changes.edited_ids & repricing.list_running_ids()
-    if approve is None:
-        party_ids -= _ask_whose_rate_waits(unit, repricing, party_ids & changes.rate_ids)
-    for party_id in party_ids:
+    edited = {}
+    for party_id in changes.edited_ids & repricing.list_running_ids():
         member = repricing.members[party_id]
         if member.has_left:
             continue
@@ -155,6 +156,11 @@ def _follow_edits(
             member = replace(member, activities=repricing.prices.price_activities(changed_ids & taken_ids) | kept)
         if party_id in changes.discounts:
             member = _follow_discount(member, year, discounts.get(party_id), changes.discounts[party_id])
+        edited[party_id] = member
+    if approve is None and not is_season_named:
+        for party_id in _ask_whose_changes_wait(unit, repricing, edited.values()):
+            del edited[party_id]
+    for party_id, member in edited.items():
         repricing.edit(member)
         if party_id in changes.household_ids:
             repricing.regroup(party_id)
@@ -167,30 +173,36 @@ def _follow_edits(
     return refused
 
 
-def _ask_whose_rate_waits(unit: WriteUnit, repricing: Repricing, party_ids: Collection[int]) -> set[int]:
-    """Return the members whose new rate is not for the running season, although their due could follow it.
+def _ask_whose_changes_wait(unit: WriteUnit, repricing: Repricing, edited: Iterable[Enrollee]) -> set[int]:
+    """Return the members whose change is not for the running season, although their due could follow it.
 
-    Once a club has opened the next season, a new rate often comes from a renewal form, so the user is asked.
+    Once a club has opened the next season, a change often comes from a renewal form, so the user is asked.
     """
     terms = repricing.terms
     if terms.origin is not DuesOrigin.AUTOMATIC or not terms.starts_on <= terms.today <= terms.ends_on:
         return set()
-    states = {party_id: repricing.find_state(party_id) for party_id in party_ids}
-    unpaid = [repricing.members[id_] for id_, state in states.items() if state is None or not state.is_protected]
+    unpaid = []
+    for member in edited:
+        state = repricing.find_state(member.party_id)
+        is_protected = state is not None and state.is_protected
+        names_season = member.discount is not None and member.discount.year is not None
+        if member != repricing.members[member.party_id] and not is_protected and not names_season:
+            unpaid.append(member)
     following = find_open_next_season(unit.session, terms.today) if unpaid else None
     if following is None:
         return set()
     question = ActionQuestion(
         title=_("For which season?"),
         text=ngettext(
-            "{name} has paid nothing for {season}. Does the new rate apply to that season already?",
-            "{count} members have paid nothing for {season}. Does the new rate apply to that season already?",
+            "{name} has paid nothing for {season}. Does this change apply to that season already?",
+            "{count} members have paid nothing for {season}. Does this change apply to that season already?",
             len(unpaid),
             name=unpaid[0].name,
             season=terms.label,
         ),
         proposed=_("This season ({season})", season=terms.label),
         alternative=_("From {season} on", season=following.label),
+        highlights_alternative=is_ending(terms.ends_on, terms.today),
     )
     return {member.party_id for member in unpaid} if chooses_alternative(question) else set()
 
@@ -302,6 +314,7 @@ def _ask_first_season(unit: WriteUnit, member: Enrollee, running: MembershipPeri
         ),
         proposed=_("This season ({season})", season=running.label),
         alternative=_("Next season ({season})", season=following.label),
+        highlights_alternative=is_ending(running.ends_on, load_today(unit)),
     )
     if not chooses_alternative(question):
         return running.year
