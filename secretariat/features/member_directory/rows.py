@@ -89,6 +89,7 @@ class MemberRow:
     discount: Discount | None
     shared_dues: tuple[SharedDue, ...]
     renewal: Decimal | None
+    coming_year: str
     search_key: str
 
     @property

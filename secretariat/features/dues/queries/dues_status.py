@@ -48,7 +48,13 @@ def load_dues_statuses(
                 Charge(**dict(zip(_CHARGE_FIELDS, (index, *values), strict=True)))
                 for index, values in enumerate(party_dues)
             ]
-            result = compute_dues_status(charges, on, is_exempt=is_exempt, settled_year=settled.get(party_id))
+            label, is_coming = settled.get(party_id, (None, False))
+            result = compute_dues_status(charges, on, is_exempt=is_exempt, settled_year=label)
+            if charges:
+                label = str(charges[0].year_label)
+                is_coming = all(charge.starts_on > on for charge in charges)
+            if label and is_coming:
+                result = replace(result, coming_year=label)
             cache[key] = result
         results[party_id] = result
     if without_due := [party_id for party_id, result in results.items() if not result.called]:
@@ -114,17 +120,20 @@ def _load_relevant_dues(session: Session, on: date, party_ids: Collection[int] |
     return dues
 
 
-def _load_last_called_years(session: Session, on: date, party_ids: Collection[int] | None) -> dict[int, str]:
-    """Load the label of the latest year called up to a date, by party id."""
+def _load_last_called_years(
+    session: Session, on: date, party_ids: Collection[int] | None
+) -> dict[int, tuple[str, bool]]:
+    """Load by party id the label of the latest year called up to a date, and whether it was charged in advance."""
+    in_advance = case((and_(Campaign.starts_on > on, Due.amount > 0), 1), else_=0)
     query = (
-        select(Due.party_id, func.max(Campaign.label), func.max(Campaign.year))
+        select(Due.party_id, func.max(Campaign.label), func.max(Campaign.year), func.max(in_advance))
         .join(Campaign, Campaign.id == Due.campaign_id)
         .where(is_due_active(on), Due.called_on <= on)
         .group_by(Due.party_id)
     )
     if party_ids is not None:
         query = query.where(Due.party_id.in_(party_ids))
-    return {party_id: label or str(year) for party_id, label, year in session.execute(query)}
+    return {party_id: (label or str(year), bool(early)) for party_id, label, year, early in session.execute(query)}
 
 
 def _load_party_exemptions(

@@ -99,6 +99,7 @@ class DuesStatusResult:
     reason: Reason
     renewal: Decimal | None = None
     has_missed_renewal: bool = False  # an amount is expected and the last day to pay has passed
+    coming_year: str = ""  # the label of a year called in advance, if no other due decides the status
 
     @property
     def is_up_to_date(self) -> bool:

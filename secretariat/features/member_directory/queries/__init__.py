@@ -221,6 +221,7 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
                 discount=discounts.get(id_),
                 shared_dues=shared_dues.get(id_, ()),
                 renewal=result.renewal,
+                coming_year=result.coming_year,
                 search_key=key,
             )
         )

@@ -44,6 +44,13 @@ _DUES: Mapping[MemberStatus, tuple[str, str, str]] = {
     MemberStatus.PROSPECT: (N_("has not asked to join"), "minus", "text2"),
     MemberStatus.CANDIDATE: (N_("after the board’s decision"), "clock", "text2"),
 }
+# The column is titled with the running year, so these name their own year and give no amount.
+_COMING_DUES: Mapping[MemberStatus, tuple[str, str, str]] = {
+    MemberStatus.NOT_CALLED: (N_("paid for {year}"), "checkcircle", "text"),
+    MemberStatus.DUE: (N_("to pay for {year}"), "clock", "info"),
+    MemberStatus.PARTLY: (N_("to pay for {year}"), "clock", "warn"),
+    MemberStatus.LATE: (N_("to pay for {year}"), "alert", "bad"),
+}
 
 ROLE_TONES: Mapping[ContactRoleKind, str] = {
     ContactRoleKind.REPRESENTATIVE: "accent",
@@ -65,6 +72,8 @@ def format_status_cell(status: MemberStatus) -> str:
 
 def get_dues_cell_style(row: MemberRow) -> tuple[str, str, str]:
     """Return the ``(text template, icon name, tone)`` of a member's cell in the dues column."""
+    if row.coming_year and row.status in _COMING_DUES:
+        return _COMING_DUES[row.status]
     return _DUES.get(row.status) or (
         _DUES[MemberStatus.LATE]
         if row.balance > 0
@@ -79,6 +88,8 @@ def format_dues_cell(row: MemberRow, currency: str) -> str:
 
     The column is titled with one year, so an amount that includes other years is marked as a total (DUES-04).
     """
+    if row.coming_year and row.status in _COMING_DUES:
+        return _(_COMING_DUES[row.status][0], year=row.coming_year)
     if row.status is MemberStatus.TO_RENEW:
         return _(_DUES[row.status][0], amount=locale_formatting.format_money(row.renewal, currency))
     template = (
