@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.text_normalization import search_key, sort_name
 from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
@@ -62,6 +62,7 @@ from secretariat.features.finance.queries.allocations import (
 )
 from secretariat.features.finance.rules import LATEST, ZERO, CategoryKey, CategoryKind, ReceivableKind, TransactionKind
 from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.queries.households import load_housemates
 
 _MAX_BANKS, _RECENT_PAYMENT_COUNT = 12, 2_000
 _PAYMENT_COLUMNS = (
@@ -294,7 +295,9 @@ def load_payment_draft(
     if party is None:
         raise NotFoundError(N_("This member has been deleted in the meantime."))
     charges = load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
-    ids = [charge.id for charge in charges]
+    housemate_debts = _load_housemate_debts(session, party_id, on, charges) if choices.with_housemates else {}
+    housemates = {charge.id: name for charge, name in housemate_debts.items()}
+    ids = [charge.id for charge in (*charges, *housemate_debts)]
     name_rows = session.execute(select(Due.id, Due.reference, Campaign.label).join(Campaign).where(Due.id.in_(ids)))
     names = {id_: (reference, label) for id_, reference, label in name_rows}
     owed = sum((charge.balance for charge in charges), ZERO)
@@ -304,12 +307,15 @@ def load_payment_draft(
         charges += (due.charge,)
         names[due.charge.id] = ("", due.charge.label)
         enrollees[due.charge.id] = {member.party_id: member.name for member in due.plan.enrollees}
+        if party_id not in enrollees[due.charge.id]:
+            housemates[due.charge.id] = format_list([member.name for member in due.plan.enrollees])
+    proposed_ids = {charge.id for charge in _propose_dues(charges, season, choices)}
+    proposed_ids -= {id_ for id_, members in enrollees.items() if choices.left_out_ids.issuperset(members)}
+    charges += tuple(housemate_debts)
     others = load_other_debts(session, LATEST, Receivable.party_id == party_id)
     held = load_held_amounts(session, Split.receivable_id.in_([*ids, *(debt.id for debt in others)]))
     remaining = apply_allocations((*charges, *map(build_charge, others)), held)
     instalments = load_instalment_plans(session, LATEST, is_due_of([party_id]))
-    proposed_ids = {charge.id for charge in _propose_dues(charges, season, choices)}
-    proposed_ids -= {id_ for id_, members in enrollees.items() if choices.left_out_ids.issuperset(members)}
     ticked = [charge for charge in remaining if charge.id in proposed_ids or not charge.is_due]
     expected = compute_expected_amounts(ticked, instalments, on)
     offered = {charge.id: max(charge.balance, ZERO) for charge in remaining if charge not in ticked}
@@ -327,7 +333,7 @@ def load_payment_draft(
                 is_proposed=charge.id in proposed_ids,
                 expected=parts.get(charge.id, ZERO),
                 enrollees=enrollees.get(charge.id, {}),
-                is_for_housemate=charge.id in enrollees and party_id not in enrollees[charge.id],
+                housemate=housemates.get(charge.id, ""),
             )
             for charge in charges
         ),
@@ -347,6 +353,13 @@ def load_payment_draft(
         banks=load_bank_names(session),
         currency=load_currency(session).code,
     )
+
+
+def _load_housemate_debts(session: Session, party_id: int, on: date, own: Container[Charge]) -> dict[Charge, str]:
+    """Load the open dues of a member's housemates, other than her ``own``, each with the name of its holder."""
+    names = {row.party_id: row.name for row in load_housemates(session, party_id, on)}
+    debts = load_open_charges(session, list(names)) if names else {}
+    return {charge: name for id_, name in names.items() for charge in debts.get(id_, ()) if charge not in own}
 
 
 def _propose_dues(charges: Sequence[Charge], season: PaymentSeason, choices: FullPaymentChoices) -> list[Charge]:

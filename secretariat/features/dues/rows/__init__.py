@@ -319,7 +319,7 @@ class OpenDue:
     is_proposed: bool = True  # false for another season than the one being paid
     expected: Decimal = ZERO  # its part of the suggested amount, once it is ticked
     enrollees: Mapping[int, str] = field(default_factory=dict)  # the names of those whom paying it enrols, by party id
-    is_for_housemate: bool = False
+    housemate: str = ""  # whose due it is, if not the payer's
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -75,7 +75,7 @@ class _AllocationLine(QWidget):
         self.due = due
         self.box = QCheckBox(self)
         self.box.setVisible(can_untick or not due.is_proposed)
-        name = format_list(list(due.enrollees.values())) if due.is_for_housemate else due.label
+        name = f"{due.label} · {due.housemate}" if due.housemate else due.label
         self.box.setAccessibleName(_("Pay {reference}", reference=name))
         self.setToolTip(due.reference)
         self.box.toggled.connect(lambda _on: self.ticked.emit())
@@ -128,12 +128,12 @@ class AllocationCard(Panel):
 
     def set_draft(self, draft: PaymentDraft | None) -> None:
         """Show a member's open dues, or hide the card for None; what the user ticked or unticked stays so."""
+        is_same_payer = self._draft is not None and draft is not None and self._draft.party_id == draft.party_id
         choices = {
             line.due.charge.id: line.box.isChecked()
             for line in self._lines
-            if line.box.isChecked() != line.due.is_proposed
+            if is_same_payer and line.box.isChecked() != line.due.is_proposed
         }
-        is_same_payer = self._draft is not None and draft is not None and self._draft.party_id == draft.party_id
         self._draft = None
         self.gift.setChecked(is_same_payer and self.gift.isChecked())
         self._draft = draft
@@ -142,17 +142,18 @@ class AllocationCard(Panel):
         if draft is None:
             self._lines, self._amount = [], None
             return
-        debts = (*draft.dues, *draft.others)
+        own = [due for due in draft.dues if not due.housemate]
+        housemates = sorted((due for due in draft.dues if due.housemate), key=lambda due: due.charge.year)
+        debts = (*own, *draft.others, *housemates)
         self._lines = [_AllocationLine(due, can_untick=len(debts) > 1) for due in debts]
         for line in self._lines:
             line.box.setChecked(choices.get(line.due.charge.id, line.due.is_proposed))
             line.ticked.connect(self.ticked)
             line.ticked.connect(self._update_split)
             self._box.addWidget(line)
-        hint = "" if debts else _("This member owes nothing.")
+        hint = "" if own or draft.others else _("This member owes nothing.")
         if draft.credit:
             hint = " ".join((hint, _("Credit: {amount}.", amount=format_money(draft.credit, draft.currency)))).strip()
-        own = [due for due in draft.dues if not due.is_for_housemate]
         names = {id_: name for due in own for id_, name in due.enrollees.items() if id_ != draft.party_id}
         if household := list(names.values()):
             hint = " ".join((hint, _("Renewing also enrols {names}.", names=format_list(household)))).strip()
@@ -172,7 +173,7 @@ class AllocationCard(Panel):
         used = ZERO
         for due in (line.due for line in self._lines if line.box.isChecked()):
             taken = ZERO
-            if due.charge.id < 0 and not due.is_for_housemate:
+            if due.charge.id < 0 and not due.housemate:
                 taken = min(used, due.charge.paid)
                 used += due.charge.paid - taken
             charge = replace(due.charge, paid=due.charge.paid - taken)
@@ -183,7 +184,7 @@ class AllocationCard(Panel):
         """Split the payment amount among the ticked dues, oldest first, if possible around held cheques."""
         dues = self._list_ticked()
         # A season that leaves the credit to another is paid last, even if the amount is exactly its own.
-        first_ids = [line.due.charge.id for line in self._lines if line.due in dues and not line.due.is_for_housemate]
+        first_ids = [line.due.charge.id for line in self._lines if line.due in dues and not line.due.housemate]
         charges = [due.charge for due in dues]
         uncovered = apply_allocations(charges, {due.charge.id: due.held for due in dues})
         splits = [split_payment(self._amount or ZERO, debts, first_ids=first_ids) for debts in (uncovered, charges)]

@@ -9,7 +9,7 @@ from decimal import Decimal
 from zoneinfo import ZoneInfo
 
 import pytest
-from PySide6.QtWidgets import QApplication, QPushButton
+from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
@@ -441,3 +441,21 @@ def test_a_member_whose_rate_was_dropped_stays_in_next_seasons_list(club: Club) 
     club.page.go_to(CampaignYearRoute(2027))
     club.settle()
     assert club.statuses()["Bruno"] == "Sans tarif"
+
+
+def test_one_cheque_pays_the_earlier_debts_of_a_family_without_enrolling(club: Club) -> None:
+    family = [club.ids[name] for name in ("Alice", "Bruno", "Claire", "Denis")]
+    club.app.members.group_into_household(family)
+    club.move_to(date(2027, 9, 20))
+    club.view.list.select_filter(EARLIER)
+    club.choose_action("Alice", "A payé…")
+    panel = open_panel_from_dialog(club)
+    boxes = {box.accessibleName().partition(" ")[2]: box for box in panel.allocation.findChildren(QCheckBox)}
+    assert panel.amount.value() == 40
+    assert not boxes["2027-2028 · Bruno Martin"].isChecked()
+    boxes["2026-2027 · Bruno Martin"].click()
+    boxes["2026-2027 · Claire Martin"].click()
+    assert panel.amount.value() == 130
+    panel.cheque.setText("1234567")
+    club.click(panel.record)
+    assert {(due.year, due.balance) for id_ in family for due in club.app.dues.member_dues(id_)} == {(2026, 0)}
