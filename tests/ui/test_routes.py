@@ -22,6 +22,7 @@ from secretariat.core.routes import (
 )
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.dues.routes import MemberDuesRoute
+from secretariat.features.dues.ui.season_view import SeasonView
 from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.gifts.routes import SendTaxReceiptsRoute
@@ -114,6 +115,8 @@ def test_every_route_of_a_page_with_several_is_named_by_that_page() -> None:
     for key in ("members", "dues", "events", "meetings", "mail"):
         spec = next(spec for spec in hookspecs.PAGES.all() if spec.key == key)
         source = inspect.getsource(inspect.getmodule(spec.load()))
+        if key == "dues":  # the page hands its other routes to the list of the season
+            source += inspect.getsource(SeasonView.go_to)
         elsewhere = {kind for other in hookspecs.PAGES.all() if other.load is not spec.load for kind in other.routes}
         own = [kind for kind in spec.routes[0].__subclasses__() if kind not in elsewhere | BY_HOOK]
         assert own
