@@ -94,6 +94,8 @@ def follow_merge(unit: WriteUnit, kept_id: int) -> None:
     """Let the unprotected dues of a merged record follow the rate, activities, discount and household that it took."""
     changes = load_record_changes(unit.session, unit.row_changes)
     for year in list_open_years(unit.session, load_today(unit)):
+        if unit.session.scalar(select(Enrolment.due_id).filter_by(party_id=kept_id, year=year)) is None:
+            continue  # neither record owed anything, and a merge must not make a debt
         _follow_edits(unit, year, changes, keep_protected)
         # Its household's due may have counted the activities of both records.
         repricing = Repricing(unit, year, [kept_id])
