@@ -19,7 +19,6 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.features.accounting.models import BankStatement
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.dues.commands import CallMissingDues
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
@@ -245,7 +244,6 @@ def test_whoever_is_still_tied_is_refused_with_what_to_do_first(app: Application
     assert "est une organisation" in find_obstacle(sample.firm)
     member = add_person_member(app, "Noé", "Brel", email="nb@example.org")
     assert "Enregistrez d’abord son départ" in find_obstacle(member)
-    app.dues.call_missing_dues(CallMissingDues(campaign_id=1, called_on=app.today, due_on=app.today))
     resign_member(app, member, app.today)
     assert "doit encore la cotisation COT-2027" in find_obstacle(member)
     app.events.register(RegisterParticipant(event_id=add_event(app, date(2027, 9, 7), "Rentrée"), name=GUEST))
