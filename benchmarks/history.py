@@ -20,7 +20,7 @@ def extend_history(file: str) -> None:
     past_events = f"IN (SELECT id FROM event WHERE starts_at < '{today}')"
     past_meetings = f"IN (SELECT id FROM meeting WHERE held_on < '{today}')"
     events = {"event": f"id {past_events}", "registration": f"event_id {past_events}"}
-    dues = dict.fromkeys(("campaign", "due", "payment", "split"), "TRUE")
+    dues = dict.fromkeys(("campaign", "due", "enrolment", "payment", "split"), "TRUE")
     meetings = {
         "meeting": f"id {past_meetings}",
         "agenda_item": f"meeting_id {past_meetings}",
