@@ -17,9 +17,9 @@ from secretariat.features.bank.service import BankService
 from secretariat.features.bookkeeping.transaction_list import VAT_ROW_ID, TransactionListService
 from secretariat.features.charters.commands import RecordSignatures
 from secretariat.features.charters.service import ChartersService
-from secretariat.features.dues.commands import CancelDue
+from secretariat.features.dues.commands import CancelDue, ChangeEnrolment, SetDiscount
 from secretariat.features.dues.models import Scale
-from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.commands.tickets import RecordTicketPayment
 from secretariat.features.events.rows import AttendanceListRow
@@ -37,6 +37,7 @@ from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules import Channel, State
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.press.service import PressService
 from tests.helpers.club import create_club
@@ -161,3 +162,11 @@ def test_amendment_and_tie(app: Application, clock: FixedClock) -> None:
     round_id = app.voting.open_round(election)
     voting_elections.count(board, round_id, {younger: 8, elder: 8}, ballots=16)
     app.voting.record_birth_dates(round_id, {elder: date(1960, 1, 1)})
+
+
+def test_activities_and_discounts(app: Application) -> None:
+    rates = create_club(app)
+    anne = add_person(app, "Anne Roy")
+    app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    app.dues.set_discount(SetDiscount(party_ids=(anne,), discount=Discount(percent=10), year=2026))
+    app.dues.change_enrolment(ChangeEnrolment(party_id=anne, year=2026, category_id=rates["Réduit"]))

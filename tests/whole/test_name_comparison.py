@@ -11,12 +11,16 @@ import pytest
 import secretariat.core.text_normalization
 import secretariat.features.bank.cli
 import secretariat.features.dues.cli.dues
+import secretariat.features.dues.cli.enrolments
 import secretariat.features.dues.cli.scales_and_headcounts
+import secretariat.features.dues.service.activities
+import secretariat.features.dues.service.member_list_enrolments
 import secretariat.features.dues.service.rates
 import secretariat.features.events.rules.participant_import.table_parser
 import secretariat.features.evoting.rules.import_context
 import secretariat.features.member_directory.cli
 import secretariat.features.member_directory.ui.import_columns_step
+import secretariat.features.members.importing.dues_options
 import secretariat.features.members.importing.importer
 import secretariat.features.members.importing.member_builder
 import secretariat.features.members.mutations.bulk_insert
@@ -52,13 +56,17 @@ ON_THE_SPOT = re.compile(
 # How many lines of each file may.
 ALLOWED = {
     secretariat.core.text_normalization: 1,
-    # Names of domains, categories, fields, lists, scales, accounts, tariffs and sheets.
+    # Names of domains, categories, activities, fields, lists, scales, accounts, tariffs and sheets.
     secretariat.features.bank.cli: 1,
     secretariat.features.member_directory.cli: 3,
     secretariat.features.dues.cli.dues: 1,
+    secretariat.features.dues.cli.enrolments: 3,
+    secretariat.features.dues.service.activities: 2,
+    secretariat.features.dues.service.member_list_enrolments: 2,
+    secretariat.features.members.importing.dues_options: 2,
     secretariat.features.dues.service.rates: 3,
     secretariat.features.members.importing.importer: 1,
-    secretariat.features.dues.cli.scales_and_headcounts: 2,
+    secretariat.features.dues.cli.scales_and_headcounts: 1,
     secretariat.features.events.rules.participant_import.table_parser: 1,
     secretariat.formats.workbook_reader: 1,  # the name of a sheet
     secretariat.formats.workbook_writer: 1,

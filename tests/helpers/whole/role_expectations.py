@@ -21,6 +21,7 @@ _PERFORMERS = {
     "charters/": SECRETARY,
     "committees/": SECRETARY,
     "dues/": TREASURER,
+    "dues/service/enrolments:set_discount": BOTH,
     "dues/service/declared_headcounts:record_headcounts": BOTH,
     "events/": SECRETARY,
     "events/service/ticket_edits_and_payments:delete_payment": TREASURER,

@@ -146,7 +146,8 @@ class RenewalLetters(LetterCorrespondence):
         to_pay = due.owed - self.credits[addressee.party_id]
         if placeholder != PAYMENT_INSTRUCTIONS or to_pay <= 0:
             return None
-        reference = f"{pgettext('column', 'Dues {year}', year=due.label)} {due.enrollees[0].name}"
+        subject = pgettext("column", "Dues {year}", year=due.label)
+        reference = f"{subject} {due.enrollees[0].name}"
         return build_payment_instructions(self.stationery.association, to_pay, reference)
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
