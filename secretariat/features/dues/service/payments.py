@@ -31,7 +31,7 @@ from secretariat.features.dues.commands import (
     RecordPayment,
 )
 from secretariat.features.dues.models import Campaign, Due, Enrolment
-from secretariat.features.dues.queries.expected_dues import load_payment_season
+from secretariat.features.dues.queries.expected_dues import load_expected_charges, load_payment_season
 from secretariat.features.dues.queries.full_payment import plan_full_payment
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.other_debts import (
@@ -200,9 +200,17 @@ def _load_rest_category_id(unit: WriteUnit, command: RecordPayment) -> int | Non
     return command.rest_category and unit.get(FinanceCategory, command.rest_category).id
 
 
+def _may_enrol(unit: WriteUnit, command: RecordPayment, today: date) -> bool:
+    if command.renewals:
+        return True
+    if command.allocation is not None or command.party_id is None:
+        return any(charge_id < 0 for charge_id in command.allocation or ())
+    season = load_payment_season(unit.session, today, command.year)
+    return bool(load_expected_charges(unit.session, season, [command.party_id], with_next=False).get(command.party_id))
+
+
 def _lock_debts(unit: WriteUnit, party_id: int | None, payer: str = "", ids: Collection[int] = ()) -> None:
     """Lock a payer's debts and those with the ``ids``, which another workstation may be paying on a server."""
-    lock_due_creation(unit)  # a payment may enrol, and enrolling takes this lock before any due
     others = is_other_debt() & is_owed_by([get_payer_key(party_id, payer)])
     own_dues = Receivable.id.in_(select(Due.id).where(is_due_of([party_id])).correlate(None))
     query = select(Receivable.id).where(own_dues | others | Receivable.id.in_(ids)).order_by(Receivable.id)
@@ -299,6 +307,8 @@ class PaymentActions(BaseService):
         )
         day = self._today(unit)
         _validate_payment(command, currency, day)
+        if _may_enrol(unit, command, day):
+            lock_due_creation(unit)  # enrolling takes this lock before any due; other payments must not wait for it
         _lock_debts(unit, party_id, command.payer, command.allocation or ())
         same = select(Payment.id).where(Payment.operation == command.operation)
         if corrected is None and command.operation and (existing_id := unit.session.scalar(same)):
@@ -416,6 +426,7 @@ class PaymentActions(BaseService):
         with self._store.write(N_("Credit used")) as unit:
             payment = unit.load(Payment, command.id, command.version)
             unit.label(N_("Payment {number} allocated to dues"), number=payment.number)
+            lock_due_creation(unit)
             _lock_debts(unit, payment.party_id, ids=command.allocation)
             enrolment = PayerEnrolment(unit, self._today(unit))
             command = replace(command, allocation=enrolment.create_dues(command.allocation))
@@ -650,6 +661,7 @@ class PaymentAssignmentActions(PaymentActions):
             if payment.cancelled_on is not None:
                 raise PaymentCancelledError(N_("The payment {number} was already cancelled."), number=payment.number)
             check_not_refunded(session, [payment.id])
+            lock_due_creation(unit)
             _lock_debts(unit, party.id)
             others = _load_third_party_splits(unit, payment, party.id)
             available = payment.amount - sum((other.amount for other in others), ZERO)
