@@ -257,7 +257,7 @@ def two_headcounts_correct_their_calls(she: Treasurer) -> None:
 
 
 def estive_leaves_and_still_owes(she: Treasurer) -> None:
-    """Its 600 are no longer reminded, nor in the list of members; Caillou's 300 are late by now."""
+    """Its 600 are no longer reminded, but stay in every total; Caillou's 300 are late by now."""
     she.advance_to(2026, 6, 30)
     she.member_menu("Estive", "Changer le statut")
     she.hands.type("D")
@@ -270,7 +270,7 @@ def estive_leaves_and_still_owes(she: Treasurer) -> None:
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
-            "8 adhérents · 81 emplois représentés · 3450 demandés · 1250 dus",
+            "8 adhérents · 81 emplois représentés · 4050 demandés · 1850 dus",
         ],
         debts=[
             "5 adhérents doivent 1850",
@@ -307,7 +307,7 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
-            "8 adhérents · 81 emplois représentés · 3450 demandés · 1250 dus",
+            "8 adhérents · 81 emplois représentés · 4050 demandés · 1850 dus",
         ],
         debts=[
             "8 adhérents doivent 5230",
@@ -344,7 +344,7 @@ def two_cheques_come_before_christmas(she: Treasurer) -> None:
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | 300 | 600 | reste 150 | rien à payer",
-            "8 adhérents · 81 emplois représentés · 3450 demandés · 950 dus",
+            "8 adhérents · 81 emplois représentés · 4050 demandés · 1550 dus",
         ],
         debts=[
             "7 adhérents doivent 4610",
@@ -384,7 +384,7 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
         members=[
             "Cotisation 2027: 320 | 640 à recevoir | 940 au total | 1460 au total | 320 à recevoir | reste 340"
             " | 160 à recevoir | rien à payer",
-            "8 adhérents · 81 emplois représentés · 3680 demandés · 3860 dus au total",
+            "8 adhérents · 81 emplois représentés · 3680 demandés · 3060 dus · 1400 d’anciens impayés",
         ],
         debts=[
             "7 adhérents doivent 4460",
@@ -431,7 +431,7 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
         members=[
             "Cotisation 2027: 320 | 640 à recevoir | 940 au total | 1460 au total | 620 au total | reste 340"
             " | 160 à recevoir | rien à payer",
-            "8 adhérents · 81 emplois représentés · 3680 demandés · 4160 dus au total",
+            "8 adhérents · 81 emplois représentés · 3680 demandés · 3060 dus · 1700 d’anciens impayés",
         ],
         debts=[
             "7 adhérents doivent 4760",
@@ -466,11 +466,12 @@ def estive_comes_back(she: Treasurer) -> None:
             "Cotisations 2027 · 14 % · 620 reçus sur 4320 · 3060 en retard",
             "7 adhérents en retard à relancer · 4760 en retard · 2026, 2027",
             silent(7, 2027),
+            "1 appel de cotisation à envoyer · 2027",
         ],
         members=[
             "Cotisation 2027: 320 | reste 640 | 940 au total | 1460 au total | 1240 au total | 620 au total"
             " | reste 340 | reste 160 | rien à payer",
-            "9 adhérents · 96 emplois représentés · 4320 demandés · 5400 dus au total",
+            "9 adhérents · 96 emplois représentés · 4320 demandés · 3700 dus · 1700 d’anciens impayés",
         ],
         debts=[
             "7 adhérents doivent 5400",
@@ -511,7 +512,7 @@ def most_pay_in_spring(she: Treasurer) -> None:
         ],
         members=[
             "Cotisation 2027: 320 | 640 | 640 | 1460 au total | 640 | 620 au total | 640 | 160 | rien à payer",
-            "9 adhérents · 96 emplois représentés · 4320 demandés · 2080 dus au total",
+            "9 adhérents · 96 emplois représentés · 4320 demandés · 1280 dus · 800 d’anciens impayés",
         ],
         debts=[
             "2 adhérents doivent 2080",
@@ -547,7 +548,7 @@ def two_members_are_late_for_three_years(she: Treasurer) -> None:
         members=[
             "Cotisation 2028: reste 320 | reste 640 | reste 640 | 2420 au total | reste 640 | 940 au total"
             " | reste 640 | reste 160 | rien à payer",
-            "9 adhérents · 96 emplois représentés · 4320 demandés · 6400 dus au total",
+            "9 adhérents · 96 emplois représentés · 4320 demandés · 4320 dus · 2080 d’anciens impayés",
         ],
         debts=[
             "8 adhérents doivent 6400",
