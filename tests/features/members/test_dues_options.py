@@ -74,9 +74,9 @@ def test_history_names_the_activity_and_the_discounts(app: Application, piano: i
         EditMember(party_id=party_id, version=app.members.member(party_id).version, discount=discount, activity_ids=())
     )
     assert [" ".join(line.split()) for line in app.overview.detail(party_id).history[0].details] == [
+        "Activité retirée : Piano",
         "Réduction retirée : 5,00 €",
         "Réduction ajoutée : 10 % (Bureau, 2026-2027 seulement)",
-        "Activité retirée : Piano",
     ]
 
 
