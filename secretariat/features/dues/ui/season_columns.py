@@ -91,7 +91,7 @@ def build_season_columns(context: DuesColumnContext, *, has_calls: bool, has_inv
             sort=attrgetter("sort_key"),
             kind="strong",
             width=184,
-            min_width=132,
+            min_width=150,
             stretch=1,
         ),
         *(_build_call_columns(has_invoices=has_invoices) if has_calls else ()),
@@ -124,7 +124,7 @@ def build_season_columns(context: DuesColumnContext, *, has_calls: bool, has_inv
             text=format_remarks,
             tip=format_remarks,
             width=160,
-            min_width=110 if has_calls else 90,
+            min_width=142 if has_calls else 90,
             stretch=2,
             kind="muted",
         ),
@@ -142,7 +142,7 @@ def _build_call_columns(*, has_invoices: bool) -> list[TableColumn]:
     get_headcount = partial(_read_due, "headcount")
     columns = [
         build("number", _("N°"), 64, is_hidden=True),
-        build("reference", _("Reference"), 128),
+        build("reference", _("Reference"), 128, min_width=76, max_width=128, stretch=1),
         build("bracket", _("Bracket"), 66, format_bracket, sort=get_headcount),
         build("headcount", _("Headcount"), 76, value=get_headcount, align="right", is_hidden=True),
         build("due_on", _("Due date"), 94, format_short_date, value=partial(_read_due, "due_on"), is_hidden=True),
