@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from guide.scene import Scene, Subject, picture
 from secretariat.core.routes import BankLinesRoute, DuesRoute
-from secretariat.features.accounting.routes import AccountingRoute
-from secretariat.features.bookkeeping.ui.transaction_forms import TransactionForm
+from secretariat.features.accounts_tab.ui.transaction_forms import TransactionForm
+from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import (
     DuesScalesRoute,
@@ -15,9 +15,9 @@ from secretariat.features.dues.routes import (
     SendDuesCallRoute,
 )
 from secretariat.features.dues.ui.season_view import SeasonView
-from secretariat.features.finance.routes import FinancialReportRoute, NewTransactionRoute
-from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.gifts.routes import NewGiftRoute
+from secretariat.features.ledger.routes import FinancialReportRoute, NewTransactionRoute
+from secretariat.features.ledger.rules import PaymentMethod
 
 _WIDE = (1280, 680)  # a narrower window hides the side panels
 

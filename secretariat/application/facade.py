@@ -29,8 +29,8 @@ from secretariat.features.mail.account_storage import MailAccountStorage
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 
 if TYPE_CHECKING:
-    from secretariat.features.accounting.service import AccountingService
     from secretariat.features.association.service import AssociationService
+    from secretariat.features.closing.service import ClosingService
     from secretariat.features.committees.service import CommitteesService
     from secretariat.features.dues.service import DuesService
     from secretariat.features.dues.service.letters import DuesLettersService
@@ -38,7 +38,7 @@ if TYPE_CHECKING:
     from secretariat.features.events.service.attendance_badges_and_certificates import AttendanceService
     from secretariat.features.events.service.event_mailings import EventLettersService
     from secretariat.features.events.service.ticket_edits_and_payments import TicketsService
-    from secretariat.features.finance.service import FinanceService
+    from secretariat.features.ledger.service import LedgerService
     from secretariat.features.mail.accounts import MailAccount
     from secretariat.features.mail.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
     from secretariat.features.mail.draft_files import DraftFiles
@@ -145,10 +145,10 @@ class Application:
         return self.service(NotesService)
 
     @cached_property
-    def finance(self) -> FinanceService:
-        from secretariat.features.finance.service import FinanceService
+    def ledger(self) -> LedgerService:
+        from secretariat.features.ledger.service import LedgerService
 
-        return self.service(FinanceService)
+        return self.service(LedgerService)
 
     @cached_property
     def dues(self) -> DuesService:
@@ -163,10 +163,10 @@ class Application:
         return self.service(DuesLettersService)
 
     @cached_property
-    def accounting(self) -> AccountingService:
-        from secretariat.features.accounting.service import AccountingService
+    def closing(self) -> ClosingService:
+        from secretariat.features.closing.service import ClosingService
 
-        return self.service(AccountingService)
+        return self.service(ClosingService)
 
     @cached_property
     def cards(self) -> CardsService:
@@ -386,7 +386,7 @@ class Application:
 
     def take_upgrade_notice(self) -> list[str]:
         """Return the sentences that say what an upgrade changed. Only the first call after it returns any."""
-        from secretariat.features.finance.conversion_notes import take_upgrade_notice
+        from secretariat.features.ledger.conversion_notes import take_upgrade_notice
 
         return take_upgrade_notice(self.store)
 

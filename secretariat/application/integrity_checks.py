@@ -32,7 +32,7 @@ def build_integrity_report(app: Application) -> dict[str, Any]:
         "departments": len(counts.departements),
         "events": events.total,
         "events_held": events.held,
-        "unbalanced_transactions": app.finance.count_unbalanced(),
+        "unbalanced_transactions": app.ledger.count_unbalanced(),
         "meetings": len(app.meetings.meetings()),
         "register_sealed": len(app.minute_book.entries()),
         "register": "ok" if broken is None else str(broken),

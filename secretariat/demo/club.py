@@ -26,8 +26,8 @@ from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScal
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.events.commands import BulkEvent, EventFields
 from secretariat.features.events.rules import EventKind
-from secretariat.features.finance.demo import create_demo_book
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.demo import create_demo_book
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator
 from secretariat.features.meetings.demo.statutes import iter_customary_statutes

@@ -14,7 +14,7 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
 from secretariat.features.events.rules import EventKind
-from secretariat.features.finance.models import Invoice
+from secretariat.features.ledger.models import Invoice
 from secretariat.features.members.commands import AddContact, AddMember, NewContact, SaveCategory
 from tests.helpers.services.undo_used import DAY, KINDS, make
 from tests.helpers.tables import dump_tables

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 import secretariat.core.disk_backed_map
-import secretariat.features.accounting.documents
 import secretariat.features.association.ui.logo_and_signatory_settings
+import secretariat.features.closing.documents
 import secretariat.features.grants.documents
 import secretariat.features.reports.ui.chapter_editor
 import secretariat.formats.bounce_parser
@@ -121,7 +121,7 @@ OWN = {
     secretariat.formats.pasted_rich_text: "the clipboard's text, not a file, read by a parser in pure Python",
     secretariat.pdf.docx_layout: "pictures drawn anew when they were chosen",
     secretariat.core.disk_backed_map: "values written here a moment ago, in a file without a name",
-    secretariat.features.accounting.documents: "writes an archive, and reads none",
+    secretariat.features.closing.documents: "writes an archive, and reads none",
     secretariat.pdf.fonts: "the program's own fonts",
     secretariat.pdf.merge_and_sanitize: ("counts and binds, unread, pages written here or anew by the process apart"),
     secretariat.pdf.writer: "pictures drawn anew when they were chosen",

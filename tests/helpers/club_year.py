@@ -8,9 +8,9 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
-from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
-from secretariat.features.finance.rows import ReceivableFilter
-from secretariat.features.finance.rules import AccountKind, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
+from secretariat.features.ledger.rows import ReceivableFilter
+from secretariat.features.ledger.rules import AccountKind, CategoryKey, PaymentMethod, PaymentReversal
 from tests.helpers.backdating import on_day
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
@@ -19,13 +19,13 @@ FIRST_DAY, PAY_DAY, LATER_DAY = date(2025, 9, 1), date(2025, 10, 6), date(2026, 
 
 
 def find_category(app: Application, key: CategoryKey) -> int:
-    return next(row.id for row in app.finance.categories() if row.key is key)
+    return next(row.id for row in app.ledger.categories() if row.key is key)
 
 
 def record(app: Application, amount: str, key: CategoryKey, on: date = LATER_DAY, **fields: Any) -> int:
     """Record an income, or an expense if the amount is negative."""
     split = SplitDraft(Decimal(amount), category_id=find_category(app, key))
-    return app.finance.save_transaction(SaveTransaction(paid_on=on, splits=(split,), **fields))
+    return app.ledger.save_transaction(SaveTransaction(paid_on=on, splits=(split,), **fields))
 
 
 def add_debt(app: Application, amount: str, key: CategoryKey, on: date) -> int:
@@ -37,12 +37,12 @@ def add_debt(app: Application, amount: str, key: CategoryKey, on: date) -> int:
         description="Salle",
         counterparty="Roy",
     )
-    return app.finance.save_receivable(command)
+    return app.ledger.save_receivable(command)
 
 
 def settle_debt(app: Application, receivable_id: int, amount: str, on: date, **fields: Any) -> int:
     split = SplitDraft(Decimal(amount), receivable_id)
-    return app.finance.save_transaction(SaveTransaction(paid_on=on, splits=(split,), **fields))
+    return app.ledger.save_transaction(SaveTransaction(paid_on=on, splits=(split,), **fields))
 
 
 def enter_club_year(app: Application) -> None:
@@ -51,7 +51,7 @@ def enter_club_year(app: Application) -> None:
     with on_day(app, PAY_DAY):
         rates = create_club(app)
         bank, cash, savings = (
-            app.finance.save_account(
+            app.ledger.save_account(
                 SaveAccount(name=name, kind=kind, opening_balance=Decimal(amount), opened_on=FIRST_DAY)
             )
             for name, kind, amount in (
@@ -73,9 +73,9 @@ def enter_club_year(app: Application) -> None:
             payments.append(app.dues.record_payment(command))
         add_person(app, "Fanny Faure", category_id=rates["Normal"], joined_on=FIRST_DAY)
         giver = add_person(app, "Gilles Girard", category_id=rates["Normal"], joined_on=FIRST_DAY)
-        (due,) = app.finance.receivables(ReceivableFilter(party_id=giver))
+        (due,) = app.ledger.receivables(ReceivableFilter(party_id=giver))
         gift = SplitDraft(Decimal(60), category_id=find_category(app, CategoryKey.GIFTS))
-        with_gift = app.finance.save_transaction(
+        with_gift = app.ledger.save_transaction(
             SaveTransaction(
                 paid_on=PAY_DAY, splits=(SplitDraft(Decimal(40), due.id), gift), party_id=giver, method=cheque
             )
@@ -100,4 +100,4 @@ def enter_club_year(app: Application) -> None:
         settle_debt(app, add_debt(app, "-36", CategoryKey.TRAVEL, PAY_DAY), "-36", LATER_DAY)
         for amount, source, target in ((300, cash, bank), (400, bank, savings)):
             split = SplitDraft(Decimal(amount), account_id=source)
-            app.finance.save_transaction(SaveTransaction(paid_on=LATER_DAY, account_id=target, splits=(split,)))
+            app.ledger.save_transaction(SaveTransaction(paid_on=LATER_DAY, account_id=target, splits=(split,)))

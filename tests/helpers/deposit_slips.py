@@ -5,7 +5,7 @@ from __future__ import annotations
 from secretariat.application import Application
 from secretariat.features.dues.queries.deposit_slips_and_batches import load_batch_lines
 from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentBatchLine
-from secretariat.features.finance.models import Payment
+from secretariat.features.ledger.models import Payment
 
 
 def read_deposit_slip_lines(app: Application, slip_id: int) -> tuple[PaymentBatchLine, ...]:

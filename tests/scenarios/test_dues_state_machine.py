@@ -248,7 +248,7 @@ class SeasonMachine(RuleBasedStateMachine):
             earlier=Decimal(sum(model.price(bill) - bill.paid for bill in model.bills if bill.year < model.year)),
             to_renew={name for name in model.records if model.find_bill(name, model.year) is None},
         )
-        report = self.app.finance.report(model.year)
+        report = self.app.ledger.report(model.year)
         assert (report.income, report.advance_dues) == (received, model.sum_season(model.year + 1)[1])
 
 

@@ -16,7 +16,7 @@ from secretariat.features.dues.commands import CancelPayment, RecordPayment, Sta
 from secretariat.features.dues.rules import DuesStatus, Prorata
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
-from secretariat.features.finance.rules import ZERO, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules import ZERO, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import BulkChange, ChangeState
 from secretariat.features.members.importing.rows import ImportAnswers
 from secretariat.features.members.rules import State
@@ -135,7 +135,7 @@ def test_three_seasons_give_the_figures_worked_out_by_hand(school: School) -> No
     for year, asked, received, advance in ((2026, "861", "801", "673.80"), (2027, "898.80", "853.80", "0")):
         assert read_report_dues(app, year) == (Decimal(asked), Decimal(received))
         assert app.dues.season_list(year).totals.received == Decimal(received)
-        report = app.finance.report(year)
+        report = app.ledger.report(year)
         assert (report.income, report.advance_dues) == (Decimal(received), Decimal(advance))
 
 

@@ -13,7 +13,7 @@ from secretariat.__main__ import main
 from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.ui.screen_texts import iter_all_screens, iter_screen_texts, iter_texts

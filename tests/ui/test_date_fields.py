@@ -16,7 +16,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.core.clock import FixedClock
 from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
-from secretariat.features.bookkeeping.ui.transaction_forms import ReceivableForm
+from secretariat.features.accounts_tab.ui.transaction_forms import ReceivableForm
 from secretariat.features.dues.ui.due_and_payment_side_forms import build_bounce_form, build_cancel_payment_form
 from secretariat.features.members.importing.importable_fields import FIELDS, MemberImportField
 from secretariat.ui.kit.record_form import RecordForm

@@ -15,7 +15,7 @@ from secretariat.core.questions import ActionQuestion
 from secretariat.core.routes import HandoverRoute, MembersImportRoute, StatutesRoute
 from secretariat.db.journal_actions import JournalAction
 from secretariat.db.kept_versions import MissingActionsReport
-from secretariat.features.bookkeeping.ui.transactions_page import ConversionNotesDialog
+from secretariat.features.accounts_tab.ui.transactions_page import ConversionNotesDialog
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import CallMissingDuesRoute, NewCampaignRoute
@@ -39,9 +39,9 @@ from secretariat.features.events.ui.participant_import.dialog import Participant
 from secretariat.features.events.ui.shared.event_picker import WhichEventDialog
 from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
-from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.grants.expense_import import propose_expense_columns
 from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog, GrantFilesDialog
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog, open_account_dialog
 from secretariat.features.mail.ui.outbox_actions import (
     MarkSentDialog,

@@ -17,12 +17,12 @@ import pytest
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 from pytestqt.qtbot import QtBot
 
+import secretariat.features.accounts_tab.ui.accountant_page
+import secretariat.features.accounts_tab.ui.accounts_and_categories
+import secretariat.features.accounts_tab.ui.transaction_forms
 import secretariat.features.association.ui.identity_settings
 import secretariat.features.association.ui.logo_and_signatory_settings
 import secretariat.features.association.ui.user_settings
-import secretariat.features.bookkeeping.ui.accountant_page
-import secretariat.features.bookkeeping.ui.accounts_and_categories
-import secretariat.features.bookkeeping.ui.transaction_forms
 import secretariat.features.charters.ui.forms
 import secretariat.features.committees.ui.editors
 import secretariat.features.committees.ui.page
@@ -79,13 +79,13 @@ from secretariat.core.errors import UserError
 from secretariat.core.routes import CommitteesRoute
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAccounts
+from secretariat.features.accounts_tab.transaction_routes import AccountListRoute
 from secretariat.features.association.commands import SetStatute, SetTemplate
 from secretariat.features.association.models import Association, AssociationSignatory
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bookkeeping.transaction_routes import AccountListRoute
 from secretariat.features.charters.commands import RecordLobbyingApproach, RecordSignatures
 from secretariat.features.charters.models import CharterSignature
+from secretariat.features.closing.commands import SetAccountNumbers, UnlockAccounts
 from secretariat.features.committees.commands import EndMandate, NameOfficers, RecordDeclaration
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.dues.commands import (
@@ -111,15 +111,15 @@ from secretariat.features.events.commands.tickets import (
 )
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.evoting.commands import ImportOnlineVotes
-from secretariat.features.finance.commands import ReceiptFile, SaveAccount, SaveFinanceCategory
-from secretariat.features.finance.models import Account, Transaction
-from secretariat.features.finance.rules import CategoryKey, PaymentMethod
 from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, RecordGift
 from secretariat.features.gifts.models import TaxEntitlement
 from secretariat.features.grants.commands import ShareExpenses
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.forms import open_grant_answers_form
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
+from secretariat.features.ledger.commands import ReceiptFile, SaveAccount, SaveFinanceCategory
+from secretariat.features.ledger.models import Account, Transaction
+from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
 from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveDocument
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.decisions.models import MeetingDecision
@@ -464,7 +464,7 @@ EDITORS = (
         opener=edit_entitlement,
     ),
     Edited(
-        form_source=secretariat.features.bookkeeping.ui.transaction_forms,
+        form_source=secretariat.features.accounts_tab.ui.transaction_forms,
         tab="accounts",
         kind=Transaction,
         typed="note",
@@ -472,7 +472,7 @@ EDITORS = (
         opener=edit_transaction,
     ),
     Edited(
-        form_source=secretariat.features.bookkeeping.ui.accounts_and_categories,
+        form_source=secretariat.features.accounts_tab.ui.accounts_and_categories,
         tab="accounts",
         kind=Account,
         typed="name",
@@ -831,7 +831,7 @@ OVERTAKEN: tuple[tuple[ModuleType, WindowAction, dict[str, Any], dict[str, Any]]
         {"reached": "Trente élus"},
     ),
     (
-        secretariat.features.bookkeeping.ui.accountant_page,
+        secretariat.features.accounts_tab.ui.accountant_page,
         rare_forms.open_account_numbers,
         {"411000": "411100"},
         {"471000": "471500"},
@@ -991,8 +991,8 @@ EXPECTED_STATE_FIELDS = (
 BLIND = {
     # Adds, and replaces nothing.
     ReceiptFile,
-    (secretariat.features.bookkeeping.ui.accounts_and_categories, SaveAccount),
-    (secretariat.features.bookkeeping.ui.transaction_forms, SaveFinanceCategory),
+    (secretariat.features.accounts_tab.ui.accounts_and_categories, SaveAccount),
+    (secretariat.features.accounts_tab.ui.transaction_forms, SaveFinanceCategory),
     AddAnnex,
     AddBlock,
     AddConsent,

@@ -29,10 +29,10 @@ import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
+from secretariat.features.accounts_tab.ui.accountant_page import PeriodField
+from secretariat.features.accounts_tab.ui.accounts_and_categories import open_opening_balances_form
+from secretariat.features.accounts_tab.ui.transaction_forms import BookForm
 from secretariat.features.bank.ui.statement_and_balance_pane import AccountPane
-from secretariat.features.bookkeeping.ui.accountant_page import PeriodField
-from secretariat.features.bookkeeping.ui.accounts_and_categories import open_opening_balances_form
-from secretariat.features.bookkeeping.ui.transaction_forms import BookForm
 from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.committees.ui.shared.officers_dialog import OfficersForm
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog

@@ -21,10 +21,10 @@ from secretariat.features.dues.commands import (
     RecordPayment,
 )
 from secretariat.features.dues.documents import build_payment_instructions
-from secretariat.features.finance.rules import PaymentMethod
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.pdf.letter_content import PaymentInstructions
 from secretariat.pdf.letter_to_email import render_letter_text
 from secretariat.ui.shell.main_window import MainWindow
@@ -129,7 +129,7 @@ def _iter_documents(app: Application) -> Iterator[tuple[str, bytes]]:
 
 def test_no_paper_does_and_there_is_neither_a_code_for_transfers_nor_a_fec(opened: MainWindow, tmp_path: Path) -> None:
     app = get_app(opened)
-    app.accounting.export_archive(tmp_path / "a.zip", app.accounting.accounts().years[0])
+    app.closing.export_archive(tmp_path / "a.zip", app.closing.accounts().years[0])
     held = files_in(tmp_path / "a.zip")
     del held["Relevés originaux/01 bci.csv"]
     assert {Path(name).suffix for name in held} == {".pdf", ".xlsx"}

@@ -24,11 +24,11 @@ from secretariat.features.charters.service import ChartersService
 from secretariat.features.dues.routes import MemberDuesRoute
 from secretariat.features.dues.ui.season_view import SeasonView
 from secretariat.features.evoting.routes import OnlineVotingRoute
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.gifts.routes import SendTaxReceiptsRoute
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.routes import InvoiceRoute, SendInvoicesRoute
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute, MeetingStep
 from secretariat.features.member_directory.routes import MessageListedMembersRoute

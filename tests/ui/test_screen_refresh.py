@@ -22,9 +22,9 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.commands import CreateEvent
-from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.grants.commands import SaveGrant
 from secretariat.features.grants.service import GrantsService
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.members.commands import EditMember, SaveCategory
 from secretariat.features.members.rules import Channel

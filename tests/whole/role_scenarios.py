@@ -10,11 +10,10 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.roles import Role
-from secretariat.features.accounting.models import BankStatement
+from secretariat.features.accounts_tab.transaction_list import VAT_ROW_ID, TransactionListService
 from secretariat.features.association.rules import TieBreak
 from secretariat.features.association.user_accounts import SaveUserAccount
 from secretariat.features.bank.service import BankService
-from secretariat.features.bookkeeping.transaction_list import VAT_ROW_ID, TransactionListService
 from secretariat.features.charters.commands import RecordSignatures
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.dues.commands import CancelDue, ChangeEnrolment, SetDiscount
@@ -23,12 +22,13 @@ from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.commands.tickets import RecordTicketPayment
 from secretariat.features.events.rows import AttendanceListRow
-from secretariat.features.finance.commands import SaveAccount, SaveFinanceCategory, SaveTransaction, SplitDraft
-from secretariat.features.finance.models import ConversionNote
-from secretariat.features.finance.rules import CategoryKey, CategoryKind, PaymentMethod
 from secretariat.features.grants.commands import SaveActionBudget
 from secretariat.features.grants.rules import GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
+from secretariat.features.ledger.bank_models import BankStatement
+from secretariat.features.ledger.commands import SaveAccount, SaveFinanceCategory, SaveTransaction, SplitDraft
+from secretariat.features.ledger.models import ConversionNote
+from secretariat.features.ledger.rules import CategoryKey, CategoryKind, PaymentMethod
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.meetings.commands import RecordPresence
@@ -95,7 +95,7 @@ def test_paying_event(app: Application) -> None:
 
 def test_accounts_bank_and_budgets(app: Application) -> None:
     create_club(app)
-    finance = app.finance
+    finance = app.ledger
     import_bank_lines(app, "03/05/2027;VIR DUPONT;;40,00")
     with app.store.write("Upgraded") as unit:
         unit.add(ConversionNote(code="test", amount=Decimal(1)))

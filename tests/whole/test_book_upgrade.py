@@ -20,10 +20,10 @@ import sqlalchemy as sa
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
-from secretariat.features.finance.commands import SaveTransaction, SplitDraft
-from secretariat.features.finance.queries.entries import load_entries
-from secretariat.features.finance.rules import AccountingBasis
-from secretariat.features.finance.rules.entries import PostingTarget, TargetKind
+from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.queries.entries import load_entries
+from secretariat.features.ledger.rules import AccountingBasis
+from secretariat.features.ledger.rules.entries import PostingTarget, TargetKind
 from tests.helpers.revisions import create_at_revision
 
 pytestmark = pytest.mark.slow  # upgrades of old files
@@ -78,8 +78,8 @@ def _insert(connection: sa.Connection, name: str, columns: list[str], rows: list
 
 
 def _sum_by_account_number(app: Application, last_on: date) -> dict[str, Decimal]:
-    numbers = {PostingTarget(TargetKind.ACCOUNT, row.id): row.ledger_number for row in app.finance.accounts()}
-    numbers |= {PostingTarget(TargetKind.CATEGORY, row.id): row.ledger_number for row in app.finance.categories()}
+    numbers = {PostingTarget(TargetKind.ACCOUNT, row.id): row.ledger_number for row in app.ledger.accounts()}
+    numbers |= {PostingTarget(TargetKind.CATEGORY, row.id): row.ledger_number for row in app.ledger.categories()}
     totals: Counter[str] = Counter()
     with app.store.read() as unit:
         for entry in load_entries(unit.session, AccountingBasis.ACCRUAL, last_on):
@@ -109,9 +109,9 @@ def test_upgrade_keeps_payments_slips_debts_and_locked_totals(upgraded: Upgraded
     for day, totals in old["totals"].items():
         expected = {number: Decimal(total) for number, total in totals.items()}
         assert _sum_by_account_number(app, date.fromisoformat(day)) == expected
-    assert any("verrouillée" in note for note in app.finance.conversion_notes()), "lines were left unexplained"
+    assert any("verrouillée" in note for note in app.ledger.conversion_notes()), "lines were left unexplained"
 
-    bank, rent = app.finance.accounts()[0], app.finance.categories()[-1]
+    bank, rent = app.ledger.accounts()[0], app.ledger.categories()[-1]
     split = SplitDraft(Decimal(-600), category_id=rent.id)
-    app.finance.save_transaction(SaveTransaction(paid_on=app.today, account_id=bank.id, splits=(split,)))
-    assert app.finance.accounts()[0].balance == bank.balance - 600
+    app.ledger.save_transaction(SaveTransaction(paid_on=app.today, account_id=bank.id, splits=(split,)))
+    assert app.ledger.accounts()[0].balance == bank.balance - 600

@@ -12,9 +12,9 @@ import sqlalchemy as sa
 
 from secretariat.application import Application
 from secretariat.db.store import Store
-from secretariat.features.finance.rows import ReceivableFilter, TransactionFilter
 from secretariat.features.grants.rules import GrantStepKind
 from secretariat.features.grants.service import GrantsService
+from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
 from tests.helpers.revisions import create_at_revision
 
 pytestmark = pytest.mark.slow  # upgrades of old files
@@ -104,6 +104,6 @@ def test_grants_keep_their_figures_and_the_book_gains_only_what_it_lacked(upgrad
     assert first.row.step(GrantStepKind.BALANCE).done_on == date(2025, 12, 20)
     assert (first.actual_cost, first.planned, first.answers[f"gap:{first.lines[0].id}"]) == (4710, 300, "Un poste")
     assert [step.done_on for step in second.row.advances] == [date(2026, 2, 3), date(2026, 9, 1), None]
-    assert [row.balance for row in upgraded.finance.receivables(ReceivableFilter())] == [second.row.awaited]
-    assert [row.amount for row in upgraded.finance.transactions(TransactionFilter())] == [600, 700, -420, 3000]
-    assert len(upgraded.finance.conversion_notes()) == 6
+    assert [row.balance for row in upgraded.ledger.receivables(ReceivableFilter())] == [second.row.awaited]
+    assert [row.amount for row in upgraded.ledger.transactions(TransactionFilter())] == [600, 700, -420, 3000]
+    assert len(upgraded.ledger.conversion_notes()) == 6

@@ -14,13 +14,13 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.store import Store
-from secretariat.features.accounting.commands import UnlockAccounts
-from secretariat.features.accounting.models import AccountantExport
-from secretariat.features.accounting.rows import AccountingDocumentKind
 from secretariat.features.bank.service import BankService
+from secretariat.features.closing.commands import UnlockAccounts
+from secretariat.features.closing.models import AccountantExport
+from secretariat.features.closing.rows import AccountingDocumentKind
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
-from secretariat.features.finance.commands import SaveTransaction, SplitDraft
-from secretariat.features.finance.rules import AccountKind, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.rules import AccountKind, PaymentMethod, PaymentReversal
 from tests.helpers.encrypted_files import encrypt_file
 from tests.helpers.random_kills import kill_during, open_with_fixed_clock
 from tests.helpers.services.accounting_sample import YEAR
@@ -89,12 +89,12 @@ def _unslip(app: Application) -> None:
 
 def _spend_and_transfer(app: Application) -> None:
     """Record one transaction with a split to a category and a split to another account."""
-    cash_id = next(row.id for row in app.finance.accounts() if row.kind is AccountKind.CASH)
+    cash_id = next(row.id for row in app.ledger.accounts() if row.kind is AccountKind.CASH)
     splits = (
-        SplitDraft(Decimal(-600), category_id=app.finance.categories()[-1].id),
+        SplitDraft(Decimal(-600), category_id=app.ledger.categories()[-1].id),
         SplitDraft(Decimal(-50), account_id=cash_id),
     )
-    app.finance.save_transaction(SaveTransaction(paid_on=app.today, splits=splits))
+    app.ledger.save_transaction(SaveTransaction(paid_on=app.today, splits=splits))
 
 
 def _bounce(app: Application) -> None:
@@ -105,11 +105,11 @@ def _bounce(app: Application) -> None:
 
 
 def _lock(app: Application) -> None:
-    app.accounting.lock(YEAR.last_on)
+    app.closing.lock(YEAR.last_on)
 
 
 def _unlock(app: Application) -> None:
-    app.accounting.unlock(UnlockAccounts(first_on=date(2027, 7, 1), reason="Un oubli"))
+    app.closing.unlock(UnlockAccounts(first_on=date(2027, 7, 1), reason="Un oubli"))
 
 
 def _archive(app: Application) -> Path:
@@ -117,7 +117,7 @@ def _archive(app: Application) -> Path:
 
 
 def _hand_over(app: Application) -> None:
-    app.accounting.export_archive(_archive(app), YEAR, [AccountingDocumentKind.JOURNAL])
+    app.closing.export_archive(_archive(app), YEAR, [AccountingDocumentKind.JOURNAL])
 
 
 def _handed_over(app: Application) -> object:

@@ -40,12 +40,12 @@ import secretariat.db.replaced_file_detection
 import secretariat.db.shared_folder
 import secretariat.db.verified_copy
 import secretariat.db.writer_note
-import secretariat.features.accounting.documents
-import secretariat.features.accounting.service
+import secretariat.features.accounts_tab.ui.transactions_list
 import secretariat.features.association.default_letter_texts
-import secretariat.features.bookkeeping.ui.transactions_list
 import secretariat.features.charters.signatory_export
 import secretariat.features.charters.ui.page
+import secretariat.features.closing.documents
+import secretariat.features.closing.service
 import secretariat.features.dashboard.handover
 import secretariat.features.evoting.service
 import secretariat.features.evoting.ui.export_import_dialog
@@ -115,8 +115,8 @@ OPENERS = {
     secretariat.core.logging_setup: "the logs of the seat",
     secretariat.core.unsafe_locations: "the list of file systems",
     secretariat.core.workstation_settings: "the settings of the seat",
-    secretariat.features.accounting.documents: "workbooks that were just written",
-    secretariat.features.accounting.service: "a new file, made by replacing",
+    secretariat.features.closing.documents: "workbooks that were just written",
+    secretariat.features.closing.service: "a new file, made by replacing",
     secretariat.pdf.merge_and_sanitize: "letters that were just printed",
     secretariat.pdf.xmp_and_embedded_files: "the colours of the program",
     secretariat.pdf.atomic_file_output: "a new file, made by replacing",
@@ -164,7 +164,7 @@ OPENERS = {
     secretariat.features.meetings.ui.meeting_actions: "a new copy of a document",
     secretariat.features.member_directory.ui.note_and_attachment_actions: "a new copy of a file of a record",
     secretariat.features.evoting.ui.export_import_dialog: "a new copy of a file of votes",
-    secretariat.features.bookkeeping.ui.transactions_list: "a new copy of a receipt",
+    secretariat.features.accounts_tab.ui.transactions_list: "a new copy of a receipt",
     secretariat.features.charters.ui.page: "a new copy of a proof or a document",
     secretariat.ui.pdf_preview_and_printing: "a PDF that was just written",
     secretariat.features.search.ui.open_document: "a new copy of a document",

@@ -77,6 +77,7 @@ FROZEN = {
     "0039_mail_accounts.py": "b9708997b91653b5",
     "0040_listed_answers.py": "da948a8d1c17f2a6",
     "0041_projects_without_call.py": "72c455d2e1dc5fa8",
+    "0042_enrolments.py": "3edeedb4ca787197",
 }
 
 

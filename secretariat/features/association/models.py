@@ -67,7 +67,7 @@ class Association(Record):
     member_kind: Mapped[MemberKind] = mapped_column(EnumType(MemberKind), default=MemberKind.BOTH)
     # Members owe their rate without a call in the years from this date on. Set only in an association of persons.
     automatic_dues_from: Mapped[date | None] = mapped_column(default=None)
-    # An ``AccountingBasis`` of the finance feature; by default it follows the kind of members.
+    # An ``AccountingBasis`` of the ledger feature; by default it follows the kind of members.
     accounting_basis: Mapped[str | None] = mapped_column(String(32), default=None)
 
 

@@ -89,7 +89,7 @@ class AssociationService(BaseService):
             key, departements = secrets.token_hex(32), list(command.departements)
             has_all = command.member_kind.has_organisations
             features = [
-                feature.name
+                feature.switch_name
                 for feature in list_optional_features()
                 if feature.is_on_by_default or (has_all and not feature.is_off_by_default)
             ]
@@ -107,8 +107,8 @@ class AssociationService(BaseService):
         message = N_("Feature “{title}” switched on") if is_enabled else N_("Feature “{title}” switched off")
         with self._store.write(message, title=_(feature.title)) as unit:
             association = queries.load_association(unit.session)
-            others = set(association.enabled_features) - {name}
-            association.enabled_features = sorted(others | {name} if is_enabled else others)
+            others = set(association.enabled_features) - {feature.switch_name}
+            association.enabled_features = sorted(others | {feature.switch_name} if is_enabled else others)
 
     def update_association(self, command: UpdateAssociation) -> None:
         """Change the association's identity or settings.

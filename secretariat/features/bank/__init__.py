@@ -6,7 +6,7 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "dues", "events", "finance", "members"),
+    depends_on=("association", "closing", "dues", "events", "ledger", "members"),
     permission=Permission.MONEY,
     is_optional=True,
     title=N_("Bank statements"),

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import BankLinesRoute
-from secretariat.features.accounting.hookspecs import CLOSING_CHECKS
 from secretariat.features.bank import FEATURE
+from secretariat.features.closing.hookspecs import CLOSING_CHECKS
 from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.db.change_journal import RowChange
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.features.accounting.rows import ClosingIssue, PeriodAccounts
+    from secretariat.features.closing.rows import ClosingIssue, PeriodAccounts
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
 

@@ -22,7 +22,6 @@ from secretariat.core.text_normalization import normalize
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, store_attachment
 from secretariat.db.bulk_insert import iter_id_ranges
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.accounting.models import BankLayout, BankLine, BankStatement
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date
 from secretariat.features.bank.rows import StatementImportResult
@@ -30,9 +29,10 @@ from secretariat.features.bank.rules import find_opening_balance, is_same_accoun
 from secretariat.features.bank.rules.line_text_parsing import TICKET_PATTERN, are_line_texts_compatible
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.bank.text import PER_FILE_QUESTIONS, QUESTIONS, build_duplicates_question
-from secretariat.features.finance.models import Account
-from secretariat.features.finance.mutations import add_account
-from secretariat.features.finance.rules import ZERO, AccountKind
+from secretariat.features.ledger.bank_models import BankLayout, BankLine, BankStatement
+from secretariat.features.ledger.models import Account
+from secretariat.features.ledger.mutations import add_account
+from secretariat.features.ledger.rules import ZERO, AccountKind
 from secretariat.formats.statements.statement_types import (
     StatementFile,
     StatementLine,

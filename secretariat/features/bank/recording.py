@@ -15,14 +15,6 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.accounting.bank_matches import (
-    iter_id_filters,
-    load_transfer_splits,
-    move_to_account,
-    redate_transaction,
-    tick_transaction,
-)
-from secretariat.features.accounting.models import BankLine, BankMatch
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.queries.matching_context import select_bank_movements
@@ -32,17 +24,25 @@ from secretariat.features.dues.queries import load_open_charges
 from secretariat.features.dues.rules import Charge, split_payment
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
-from secretariat.features.finance.commands import SplitDraft
-from secretariat.features.finance.models import Account, Payment, Receivable, Reversal, Transaction
-from secretariat.features.finance.mutations import (
+from secretariat.features.ledger.bank_matches import (
+    iter_id_filters,
+    load_transfer_splits,
+    move_to_account,
+    redate_transaction,
+    tick_transaction,
+)
+from secretariat.features.ledger.bank_models import BankLine, BankMatch
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.models import Account, Payment, Receivable, Reversal, Transaction
+from secretariat.features.ledger.mutations import (
     add_account,
     add_transaction,
     refund_credit,
     reverse_payment,
     take_payment_number,
 )
-from secretariat.features.finance.queries.receivable_balances import BalanceSql
-from secretariat.features.finance.rules import (
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.rules import (
     LATEST,
     ZERO,
     AccountKind,

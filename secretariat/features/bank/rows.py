@@ -8,7 +8,7 @@ from decimal import Decimal
 
 from secretariat.features.bank.rules import StatementFinding
 from secretariat.features.bank.rules.matching_types import BankLineShare, BankMatchProposal, BankMovement, Counterpart
-from secretariat.features.finance.rules import CategoryKey
+from secretariat.features.ledger.rules import CategoryKey
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -16,8 +16,6 @@ from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.progress import Progress
 from secretariat.db.change_journal import RowChange
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.accounting.bank_matches import UNMATCH_ACTION, acquire_bank_lock, revert_matches
-from secretariat.features.accounting.models import BankLayout, BankLine, BankMatch, BankStatement
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency, load_year_starting_in
@@ -38,8 +36,10 @@ from secretariat.features.bank.reading.statement_file import open_statement, pro
 from secretariat.features.bank.recording import BankMatchRecorder
 from secretariat.features.bank.rows import AccountFinding, BankImportResult, BankOverview, ReconciliationLineRow
 from secretariat.features.bank.rules.matching_types import BankMatchProposal
-from secretariat.features.finance.models import Account, Split, Transaction
-from secretariat.features.finance.queries.accounts import load_default_account_id
+from secretariat.features.ledger.bank_matches import UNMATCH_ACTION, acquire_bank_lock, revert_matches
+from secretariat.features.ledger.bank_models import BankLayout, BankLine, BankMatch, BankStatement
+from secretariat.features.ledger.models import Account, Split, Transaction
+from secretariat.features.ledger.queries.accounts import load_default_account_id
 
 if TYPE_CHECKING:
     from secretariat.importing.proposal import ColumnProposal

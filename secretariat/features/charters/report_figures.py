@@ -8,7 +8,7 @@ from secretariat.core.i18n import N_, ngettext
 from secretariat.core.text_normalization import name_key
 from secretariat.features.charters.queries import load_charter_detail, load_charters, load_signatory_organisations
 from secretariat.features.charters.routes import ChartersRoute
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import ChapterSource, ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,

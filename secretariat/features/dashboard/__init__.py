@@ -2,4 +2,4 @@
 
 from secretariat.core.registry import Feature
 
-FEATURE = Feature(package=__name__, depends_on=("association", "committees", "finance", "meetings", "members", "tasks"))
+FEATURE = Feature(package=__name__, depends_on=("association", "committees", "ledger", "meetings", "members", "tasks"))

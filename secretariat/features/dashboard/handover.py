@@ -23,8 +23,8 @@ from secretariat.features.committees.queries import load_mandate_rows
 from secretariat.features.committees.queries.officers_and_declarations import load_officers
 from secretariat.features.committees.rules import GOVERNING_KINDS, MandateFunction
 from secretariat.features.dashboard.todos import sort_todos
-from secretariat.features.finance.queries.receivables import load_unsettled_rows
-from secretariat.features.finance.rules import ZERO, ReceivableKind
+from secretariat.features.ledger.queries.receivables import load_unsettled_rows
+from secretariat.features.ledger.rules import ZERO, ReceivableKind
 from secretariat.features.meetings.dashboard import iter_minutes_todos
 from secretariat.features.meetings.planning.rules import DeadlineStatus, PlanningStep
 from secretariat.features.members.queries import count_active_members

@@ -17,7 +17,7 @@ from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.reductions import REDUCTION_PARAMETERS, Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
-from secretariat.features.finance.rules import ZERO, AdjustmentKind, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules import ZERO, AdjustmentKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import SetHeadcount
 from secretariat.features.members.rules.discounts import Discount
 

@@ -17,8 +17,8 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.dues.models import Due
-from secretariat.features.finance.models import Invoice, Payment, Split
-from secretariat.features.finance.rules import ZERO, TransactionKind
+from secretariat.features.ledger.models import Invoice, Payment, Split
+from secretariat.features.ledger.rules import ZERO, TransactionKind
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.members.models import (
@@ -125,7 +125,7 @@ def _build_cancelled_invoice_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield a notice about printed invoices that were cancelled; only the user knows if they were posted."""
     if not any(change.table == Invoice.__tablename__ for change in unit.row_changes):
         return
-    from secretariat.features.finance.queries.invoices import is_credited
+    from secretariat.features.ledger.queries.invoices import is_credited
 
     printed = select(Message.paper).where(Message.state == MessageState.PRINTED)
     query = select(Invoice.number).where(Invoice.number.in_(printed), is_credited()).order_by(Invoice.id)

@@ -38,7 +38,7 @@ from secretariat.features.dues.rules.headcount_corrections import REQUEST
 from secretariat.features.dues.rules.reminder_schedule import CALL
 from secretariat.features.dues.rules.season_change import is_ending
 from secretariat.features.dues.text import format_held_cheque, format_signed_money
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.mail.rows import MailingRow
 from secretariat.hookspecs.dashboard import (
     ChartShare,

@@ -13,7 +13,7 @@ from secretariat.application import Application
 from secretariat.features.dues.commands import CallDues, CallMissingDues, RecordPayment, SaveScale
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 
 if TYPE_CHECKING:
     from secretariat.core.progress import Progress

@@ -18,8 +18,8 @@ from secretariat.db.personal_data import (
 )
 from secretariat.features.dues.rules import DuesOrigin, Prorata
 from secretariat.features.dues.rules.reductions import ReductionKind
-from secretariat.features.finance.models import Receivable
-from secretariat.features.finance.rules import ZERO, ReceivableKind
+from secretariat.features.ledger.models import Receivable
+from secretariat.features.ledger.rules import ZERO, ReceivableKind
 from secretariat.features.mail.models import Message
 from secretariat.features.members.models import MERGED_BY_OWN_RULE, Membership, MembershipState
 from secretariat.features.members.rules.discounts import Discount

@@ -22,8 +22,8 @@ from secretariat.features.dues.models import Due
 from secretariat.features.dues.routes import LateDuesRoute, MemberDuesRoute, PaymentRoute, SendRemindersRoute
 from secretariat.features.dues.rows.debts import DebtRow, count_owing_members
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
-from secretariat.features.finance.models import Payment
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.models import Payment
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.models import (
     Party,
 )

@@ -5,6 +5,6 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "dues", "finance", "mail", "members"),
+    depends_on=("association", "dues", "ledger", "mail", "members"),
     permission=Permission.SECRETARIAT,
 )

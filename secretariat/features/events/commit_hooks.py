@@ -22,10 +22,10 @@ from secretariat.features.events.rules import (
     RegistrationState,
     local_time_to_utc,
 )
-from secretariat.features.finance.models import ReceivableAdjustment, Split, TicketReceivable, Transaction
-from secretariat.features.finance.queries.allocations import select_splits
-from secretariat.features.finance.queries.receivable_balances import BalanceSql
-from secretariat.features.finance.rules import LATEST
+from secretariat.features.ledger.models import ReceivableAdjustment, Split, TicketReceivable, Transaction
+from secretariat.features.ledger.queries.allocations import select_splits
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.rules import LATEST
 from secretariat.features.members.commit_hooks import find_departures
 
 _CALLED_OFF = frozenset({EventState.CANCELLED, EventState.POSTPONED})

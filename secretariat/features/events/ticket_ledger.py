@@ -17,8 +17,8 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date, load_today
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import CHARGED_STATES, EventKind, EventState
-from secretariat.features.finance.invoicing import check_not_invoiced, credit_active_invoice
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice
+from secretariat.features.ledger.models import (
     Account,
     Invoice,
     ReceivableAdjustment,
@@ -26,15 +26,15 @@ from secretariat.features.finance.models import (
     TicketReceivable,
     Transaction,
 )
-from secretariat.features.finance.mutations import add_account
-from secretariat.features.finance.queries.accounts import (
+from secretariat.features.ledger.mutations import add_account
+from secretariat.features.ledger.queries.accounts import (
     load_account_id_for,
     load_category_id,
     load_default_account_id,
 )
-from secretariat.features.finance.queries.allocations import select_splits
-from secretariat.features.finance.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.finance.rules import (
+from secretariat.features.ledger.queries.allocations import select_splits
+from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.rules import (
     ZERO,
     AccountKind,
     AdjustmentKind,

@@ -12,9 +12,9 @@ from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import check_email, check_rna
 from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import check_postcode
-from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.gifts.rows import DonorDetails
 from secretariat.features.gifts.rules import BeneficiaryQuality
+from secretariat.features.ledger.rules import PaymentMethod
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -12,9 +12,9 @@ from secretariat.db.journal_reading import chunk_ids
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import add_switch_hint, load_today
-from secretariat.features.finance.models import Split, Transaction
 from secretariat.features.gifts.models import TaxReceipt, TaxReceiptLine
 from secretariat.features.gifts.rules import TaxReceiptError
+from secretariat.features.ledger.models import Split, Transaction
 from secretariat.features.members.models import PartyMerge
 
 UNDO_RECEIPTS = "gifts.cancel_receipts"

@@ -18,8 +18,8 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
-from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.gifts.rules import BeneficiaryQuality
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.members.models import FOLLOWS_MERGE
 
 

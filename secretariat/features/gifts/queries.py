@@ -16,13 +16,6 @@ from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_association_detail, load_signatories
 from secretariat.features.association.rules import MembershipPeriod, Territory, compute_membership_period
-from secretariat.features.finance.models import Receivable, Split, Transaction
-from secretariat.features.finance.queries.accounts import load_category_id
-from secretariat.features.finance.queries.allocations import is_booked, original_payment_id, select_splits
-from secretariat.features.finance.queries.transactions import load_transaction_rows
-from secretariat.features.finance.rows import TransactionFilter, TransactionRow
-from secretariat.features.finance.rules import ZERO, CategoryKey, PaymentMethod, TransactionKind
-from secretariat.features.finance.rules.periods import compute_tax_receipt_deadline
 from secretariat.features.gifts.models import TaxEntitlement, TaxReceipt, TaxReceiptLine
 from secretariat.features.gifts.rows import (
     DonorDetails,
@@ -39,6 +32,13 @@ from secretariat.features.gifts.rows import (
     is_ready_for_receipt,
 )
 from secretariat.features.gifts.rules import ReceiptNeed
+from secretariat.features.ledger.models import Receivable, Split, Transaction
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.queries.allocations import is_booked, original_payment_id, select_splits
+from secretariat.features.ledger.queries.transactions import load_transaction_rows
+from secretariat.features.ledger.rows import TransactionFilter, TransactionRow
+from secretariat.features.ledger.rules import ZERO, CategoryKey, PaymentMethod, TransactionKind
+from secretariat.features.ledger.rules.periods import compute_tax_receipt_deadline
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.privacy.models import Erasure

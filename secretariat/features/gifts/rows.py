@@ -10,8 +10,8 @@ from typing import NamedTuple
 from secretariat.core.postal_addresses import format_country_name
 from secretariat.core.text_normalization import name_key
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.finance.rules import ZERO, PaymentMethod
 from secretariat.features.gifts.rules import BeneficiaryQuality, ReceiptNeed
+from secretariat.features.ledger.rules import ZERO, PaymentMethod
 
 DonorKey = int | str
 """A party id, or else the folded name of the payer; empty for an anonymous gift."""

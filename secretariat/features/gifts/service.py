@@ -25,12 +25,6 @@ from secretariat.features.association.queries import (
     load_today,
     load_year_starting_in,
 )
-from secretariat.features.finance.commands import SaveTransaction, SplitDraft
-from secretariat.features.finance.models import Transaction
-from secretariat.features.finance.queries.accounts import load_category_id
-from secretariat.features.finance.queries.allocations import is_of_payments
-from secretariat.features.finance.rules import ZERO, CategoryKey, PaymentMethod
-from secretariat.features.finance.service import UNDO_PAYMENT, record_transaction
 from secretariat.features.gifts import queries
 from secretariat.features.gifts.commands import (
     CancelTaxReceipt,
@@ -53,6 +47,12 @@ from secretariat.features.gifts.rows import (
 from secretariat.features.gifts.rules import NOT_IN_NEW_CALEDONIA, BeneficiaryQuality, TaxReceiptError
 from secretariat.features.gifts.summaries import iter_todo_items
 from secretariat.features.gifts.templates import TAX_RECEIPT
+from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.models import Transaction
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.queries.allocations import is_of_payments
+from secretariat.features.ledger.rules import ZERO, CategoryKey, PaymentMethod
+from secretariat.features.ledger.service import UNDO_PAYMENT, record_transaction
 from secretariat.features.mail.queries import load_messages_by_document
 from secretariat.features.mail.rows import Addressee, build_addressee, build_guest_recipient, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase

@@ -203,9 +203,9 @@ def _parse_optional_amount(context: CommandContext, text: str) -> Decimal | None
 
 
 def _find_account_id(context: CommandContext, name: str) -> int | None:
-    from secretariat.features.finance.cli import find_by_name
+    from secretariat.features.ledger.cli import find_by_name
 
-    return find_by_name(context.app.finance.accounts(), name).id if name else None
+    return find_by_name(context.app.ledger.accounts(), name).id if name else None
 
 
 def _echo_result(context: CommandContext, arguments: Any, id_: int | None) -> None:

@@ -10,8 +10,6 @@ from secretariat.application import Application
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.placeholder_pdf import build_placeholder_pdf
 from secretariat.features.association.rules import Territory
-from secretariat.features.finance.commands import SaveTransaction, SplitDraft
-from secretariat.features.finance.rules import CategoryKey
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
     RecordGrantDecision,
@@ -24,6 +22,8 @@ from secretariat.features.grants.commands import (
 )
 from secretariat.features.grants.rules import GAP_KEY_PREFIX, GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
+from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.rules import CategoryKey
 
 _MAIN, _FAIR, _FIRMS, _GREEN = (
     "Animation de la filière",
@@ -126,7 +126,7 @@ class _DemoGrantBuilder:
             today,
             Decimal(units),
         )
-        self._category_ids = {category.key: category.id for category in app.finance.categories()}
+        self._category_ids = {category.key: category.id for category in app.ledger.categories()}
 
     def create_application(self, funder: str, action: str, asked: int, year: int) -> int:
         """Create a grant application and return its id."""
@@ -163,13 +163,13 @@ class _DemoGrantBuilder:
         sales = SplitDraft(_HALF_YEAR_SALES * self._units, category_id=self._category_ids[CategoryKey.SERVICES])
         for on in (date(year, 3, 25), date(year, 9, 25)):
             if on <= self._today:
-                self._app.finance.save_transaction(
+                self._app.ledger.save_transaction(
                     SaveTransaction(paid_on=on, splits=(sales,), description="Stands et prestations")
                 )
         for day, (label, key, paid, *parts) in enumerate(_EXPENSES, 20):
             split = SplitDraft(-(paid * percent // 200) * self._units, category_id=self._category_ids[key])
             expense_ids = tuple(
-                self._app.finance.save_transaction(SaveTransaction(paid_on=on, splits=(split,), description=label))
+                self._app.ledger.save_transaction(SaveTransaction(paid_on=on, splits=(split,), description=label))
                 for on in (date(year, 4, day), date(year, 10, day))
                 if on <= self._today
             )

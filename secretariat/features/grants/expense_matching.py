@@ -15,17 +15,17 @@ from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date, load_year_starting_in
-from secretariat.features.finance.commands import SaveTransaction, SplitDraft
-from secretariat.features.finance.models import FinanceCategory, MemoTransaction, Transaction
-from secretariat.features.finance.mutations import replace_splits
-from secretariat.features.finance.queries.accounts import load_category_id
-from secretariat.features.finance.rules import CategoryKey, CategoryKind
-from secretariat.features.finance.service import record_transaction
 from secretariat.features.grants.expense_import import ImportedExpense
 from secretariat.features.grants.mutations import add_notice, check_changeable
 from secretariat.features.grants.queries.book import load_costs
 from secretariat.features.grants.rows import GrantExpenseRow, GrantRow
 from secretariat.features.grants.rules import ZERO
+from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.models import FinanceCategory, MemoTransaction, Transaction
+from secretariat.features.ledger.mutations import replace_splits
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.rules import CategoryKey, CategoryKind
+from secretariat.features.ledger.service import record_transaction
 
 _SAME_EXPENSE_DAYS = 45  # between the date of a bill and its payment
 _CLASS_LENGTH = len("60")

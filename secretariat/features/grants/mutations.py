@@ -16,18 +16,18 @@ from secretariat.core.money import check_amount, round_half_up
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
-from secretariat.features.finance.commands import SaveTransaction, SplitDraft
-from secretariat.features.finance.models import GrantReceivable, ReceivableAdjustment, Split, Transaction
-from secretariat.features.finance.mutations import add_receivable, replace_splits
-from secretariat.features.finance.queries.accounts import load_category_id
-from secretariat.features.finance.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.finance.rules import AdjustmentKind, CategoryKey
-from secretariat.features.finance.service import record_transaction
 from secretariat.features.grants import queries
 from secretariat.features.grants.models import ActionBudget, Funder, Grant
 from secretariat.features.grants.queries import book
 from secretariat.features.grants.rows import GrantRow
 from secretariat.features.grants.rules import ZERO, AidType, GrantStepKind
+from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.models import GrantReceivable, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.mutations import add_receivable, replace_splits
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.rules import AdjustmentKind, CategoryKey
+from secretariat.features.ledger.service import record_transaction
 from secretariat.features.tasks.models import Task
 from secretariat.features.tasks.rules import TaskTerm
 

@@ -13,12 +13,12 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list, format_short_money, join_details
 from secretariat.features.association.queries import load_association
-from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.features.grants.models import Grant
 from secretariat.features.grants.queries import load_grants
 from secretariat.features.grants.queries.book import load_grant_income
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rows import GrantIncomeRow
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import ChapterSource, ReportContribution
 from secretariat.features.reports.queries.attendance_and_membership_sql import (
     load_held_events,

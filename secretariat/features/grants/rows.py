@@ -8,7 +8,6 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.core.money import Currency, round_half_up
-from secretariat.features.finance.rows import AccountRow, FinanceCategoryRow
 from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants.rules import (
     AHEAD_DAYS,
@@ -22,6 +21,7 @@ from secretariat.features.grants.rules import (
     compute_grant_payment_due_date,
     compute_report_due_date,
 )
+from secretariat.features.ledger.rows import AccountRow, FinanceCategoryRow
 
 
 def sum_optional_amounts(amounts: Iterable[Decimal | None]) -> Decimal:

@@ -31,8 +31,6 @@ from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_association_detail, load_first_unlocked_date, load_logo
 from secretariat.features.committees.queries.officers_and_declarations import load_officers
-from secretariat.features.finance.models import Transaction
-from secretariat.features.finance.mutations import delete_transaction
 from secretariat.features.grants import queries
 from secretariat.features.grants import queries as grant_details
 from secretariat.features.grants.commands import (
@@ -87,6 +85,8 @@ from secretariat.features.grants.rules import (
     GrantStepKind,
 )
 from secretariat.features.grants.text import draft_grant_narrative
+from secretariat.features.ledger.models import Transaction
+from secretariat.features.ledger.mutations import delete_transaction
 from secretariat.features.members.queries import count_active_members
 from secretariat.features.reports.service import render_frozen_report
 

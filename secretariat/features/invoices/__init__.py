@@ -6,7 +6,7 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "dues", "finance", "mail", "member_directory", "members"),
+    depends_on=("association", "dues", "ledger", "mail", "member_directory", "members"),
     permission=Permission.MONEY,
     is_optional=True,
     title=N_("Invoices"),

@@ -20,14 +20,14 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import EUR, get_currency
 from secretariat.features.dues.cli.dues import find_due_by_reference
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.rules import RECOVERY_FEE, compute_late_penalty
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.features.finance.rows.invoices import InvoiceRow
     from secretariat.features.invoices.service import InvoicesService
+    from secretariat.features.ledger.rows.invoices import InvoiceRow
 
 _RATE = re.compile(r"[0-9]{1,2}([.,][0-9]{1,3})?")
 

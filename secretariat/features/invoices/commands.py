@@ -9,8 +9,8 @@ from secretariat.core.identifier_validation import check_email, check_siret
 from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.features.dues.commands import REASON_REQUIRED
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.rows import DebtorDetails
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.members.rules import PartyKind
 
 

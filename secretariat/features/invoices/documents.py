@@ -12,9 +12,9 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.features.dues.documents import build_payment_instructions
 from secretariat.features.dues.text.letter_template_types import PAYMENT_INSTRUCTIONS
-from secretariat.features.finance.rows.invoices import InvoiceRow
 from secretariat.features.invoices.rows import InvoicedDebt
 from secretariat.features.invoices.templates import INVOICE_LINES, PARTIES
+from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.mail.correspondence import LETTER, LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_engine import Placeholder

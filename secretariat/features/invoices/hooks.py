@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueActionsBuilder
-from secretariat.features.finance.routes import InvoiceReceivablesRoute
 from secretariat.features.invoices import FEATURE
 from secretariat.features.invoices.routes import InvoicesRoute, SendInvoicesRoute
+from secretariat.features.ledger.routes import InvoiceReceivablesRoute
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.mail.routes import ComposerRoute

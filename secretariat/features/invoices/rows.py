@@ -7,8 +7,8 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.features.association.rules import Territory
-from secretariat.features.finance.rows.invoices import InvoiceRow
-from secretariat.features.finance.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rows.invoices import InvoiceRow
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.members.rules import PartyKind
 
 

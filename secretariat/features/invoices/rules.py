@@ -9,9 +9,9 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.money import Currency, round_half_up
 from secretariat.features.dues.rules import compute_vat
-from secretariat.features.finance.rules import ZERO
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.rows import InvoiceBook, InvoicedDebt
+from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 
 RECOVERY_FEE = Decimal(40)
 """Flat fee in euros that a business owes per invoice paid late (C. com. D.441-5)."""

@@ -10,8 +10,8 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.features.association.queries import load_currency
-from secretariat.features.finance.models import Invoice
 from secretariat.features.invoices.routes import InvoiceRoute
+from secretariat.features.ledger.models import Invoice
 from secretariat.features.members.models import Party
 from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup
 

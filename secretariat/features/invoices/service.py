@@ -36,25 +36,25 @@ from secretariat.features.dues import queries
 from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.text import format_due_period
-from secretariat.features.finance.invoicing import (
-    INVOICES_COUNTER,
-    InvoiceImmutableError,
-    issue_credit_note,
-    take_invoice_number,
-)
-from secretariat.features.finance.models import Invoice, Receivable, ReceivableAdjustment, Split, TicketReceivable
-from secretariat.features.finance.mutations import reallocate
-from secretariat.features.finance.queries.allocations import load_allocations
-from secretariat.features.finance.queries.invoices import load_invoice_rows
-from secretariat.features.finance.queries.receivable_balances import BalanceSql, load_amount_and_paid
-from secretariat.features.finance.rules import LATEST, ZERO, AdjustmentKind, ReceivableKind
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
 from secretariat.features.invoices.documents import InvoiceLetters
 from secretariat.features.invoices.routes import SendInvoicesRoute
 from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt, ListedInvoice
 from secretariat.features.invoices.rules import TaxMismatchError, compute_net_amounts
 from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, DUES_INVOICE
+from secretariat.features.ledger.invoicing import (
+    INVOICES_COUNTER,
+    InvoiceImmutableError,
+    issue_credit_note,
+    take_invoice_number,
+)
+from secretariat.features.ledger.models import Invoice, Receivable, ReceivableAdjustment, Split, TicketReceivable
+from secretariat.features.ledger.mutations import reallocate
+from secretariat.features.ledger.queries.allocations import load_allocations
+from secretariat.features.ledger.queries.invoices import load_invoice_rows
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql, load_amount_and_paid
+from secretariat.features.ledger.rules import LATEST, ZERO, AdjustmentKind, ReceivableKind
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.queries import load_messages_by_document, load_personal_document
 from secretariat.features.mail.rows import Addressee, MessageRow, build_addressee, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase

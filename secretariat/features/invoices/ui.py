@@ -18,15 +18,15 @@ from secretariat.features.association.routes import IdentitySettingsRoute
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
-from secretariat.features.finance.routes import InvoiceReceivablesRoute
-from secretariat.features.finance.rows.invoices import InvoiceRow
-from secretariat.features.finance.rules import ZERO
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
 from secretariat.features.invoices.routes import InvoiceRoute, SendInvoicesRoute
 from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt, ListedInvoice
 from secretariat.features.invoices.rules import format_undeliverable_invoice_warning
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.routes import InvoiceReceivablesRoute
+from secretariat.features.ledger.rows.invoices import InvoiceRow
+from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.members.rules import PartyKind
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.badge_and_gauge_painting import PillSpec

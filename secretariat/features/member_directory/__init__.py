@@ -12,7 +12,7 @@ FEATURE = Feature(
         "committees",
         "dues",
         "events",
-        "finance",
+        "ledger",
         "mail",
         "meetings",
         "members",

@@ -10,7 +10,7 @@ FEATURE = Feature(
         "committees",
         "dues",
         "events",
-        "finance",
+        "ledger",
         "mail",
         "meetings",
         "members",

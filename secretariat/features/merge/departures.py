@@ -27,8 +27,8 @@ from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import EXPECTED, EventState, RegistrationState, local_time_to_utc
 from secretariat.features.events.service.registration_and_check_in import promote_waiting
-from secretariat.features.finance.models import Split
-from secretariat.features.finance.queries.allocations import is_booked, select_splits
+from secretariat.features.ledger.models import Split
+from secretariat.features.ledger.queries.allocations import is_booked, select_splits
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.stale_mail import DEATH_RECORDED
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, RollLine

@@ -31,9 +31,9 @@ from secretariat.features.dues.models import Due
 from secretariat.features.dues.service.enrolment_upkeep import merge_enrolments, repair_enrolments
 from secretariat.features.events.models import Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
-from secretariat.features.finance.models import Receivable, Transaction
-from secretariat.features.finance.mutations import reassign_to_party
-from secretariat.features.finance.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.models import Receivable, Transaction
+from secretariat.features.ledger.mutations import reassign_to_party
+from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import QUEUED_STATES, UNDELIVERED_STATES, MessageState
 from secretariat.features.meetings.models import Attendance, RollLine

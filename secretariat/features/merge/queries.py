@@ -26,9 +26,9 @@ from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries import load_due_rows, load_invoice_rows
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
-from secretariat.features.finance.models import Invoice, Payment, Receivable, ReceivableAdjustment, Split, Transaction
-from secretariat.features.finance.queries.allocations import original_payment_id
-from secretariat.features.finance.rules import LATEST, ZERO, ReceivableKind, TransactionKind
+from secretariat.features.ledger.models import Invoice, Payment, Receivable, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.queries.allocations import original_payment_id
+from secretariat.features.ledger.rules import LATEST, ZERO, ReceivableKind, TransactionKind
 from secretariat.features.mail.models import Message
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.proxies.models import Proxy

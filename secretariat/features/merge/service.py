@@ -14,7 +14,7 @@ from secretariat.features.association.base_service import BaseService, query_met
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.service.due_adjustment_and_collection import merge_dues
 from secretariat.features.dues.service.record_following import follow_merge
-from secretariat.features.finance.models import Invoice
+from secretariat.features.ledger.models import Invoice
 from secretariat.features.members import queries as members
 from secretariat.features.members.models import NonDuplicatePair, Party, PartyMerge
 from secretariat.features.members.mutations.edit_member import load_latest_membership

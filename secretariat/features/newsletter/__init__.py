@@ -6,7 +6,7 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "events", "finance", "mail", "meetings", "members", "reports"),
+    depends_on=("association", "closing", "events", "ledger", "mail", "meetings", "members", "reports"),
     permission=Permission.SECRETARIAT,
     is_optional=True,
     title=N_("Newsletter"),

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from sqlalchemy import func, select
 
 from secretariat.core.i18n import N_
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.newsletter.text import NEWSLETTER
 from secretariat.features.reports.hookspecs import ReportContribution

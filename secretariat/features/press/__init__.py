@@ -6,7 +6,7 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "finance", "mail", "reports"),
+    depends_on=("association", "closing", "ledger", "mail", "reports"),
     permission=Permission.SECRETARIAT,
     is_optional=True,
     title=N_("Press"),

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_
 from secretariat.features.association.queries import load_time_zone
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.press.queries import load_coverage
 from secretariat.features.press.records import PressFigures
 from secretariat.features.press.routes import PressRoute

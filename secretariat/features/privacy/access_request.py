@@ -28,7 +28,7 @@ from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAY
 from secretariat.features.committees.models import Mandate
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.events.queries.letter_recipients import build_guest_recipient
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.mail.rows import MailAttachment
 from secretariat.features.members.importing.existing_member_values import format_field_value
 from secretariat.features.members.importing.importable_fields import BY_KEY

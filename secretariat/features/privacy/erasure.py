@@ -29,8 +29,9 @@ from secretariat.db.journal_reading import Values, chunk_ids, unpack_block_rows
 from secretariat.db.model_base import Base
 from secretariat.db.personal_data import ErasurePolicy, PersonalDataSpec, get_erased_value
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.accounting.models import AccountantExport, BankStatement
-from secretariat.features.finance.models import Invoice, Transaction
+from secretariat.features.closing.models import AccountantExport
+from secretariat.features.ledger.bank_models import BankStatement
+from secretariat.features.ledger.models import Invoice, Transaction
 from secretariat.features.mail.models import Message, MessageFile
 from secretariat.features.members.models import Household, HouseholdMember, Membership, Party
 from secretariat.features.members.rules import State

@@ -6,7 +6,7 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "committees", "finance", "mail", "meetings", "members", "reports"),
+    depends_on=("association", "closing", "committees", "ledger", "mail", "meetings", "members", "reports"),
     permission=Permission.SECRETARIAT,
     is_optional=True,
     title=N_("Labelled projects"),

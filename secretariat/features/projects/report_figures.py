@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_day_month
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.projects.models import Project
 from secretariat.features.projects.queries import load_aids_between, load_examined_between
 from secretariat.features.projects.routes import ProjectRoute

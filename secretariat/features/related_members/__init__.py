@@ -6,7 +6,7 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "dues", "finance", "meetings", "members"),
+    depends_on=("association", "closing", "dues", "ledger", "meetings", "members"),
     permission=Permission.SECRETARIAT,
     is_optional=True,
     title=N_("Related members"),

@@ -18,23 +18,23 @@ from secretariat.core.mail_domains import get_private_domain
 from secretariat.core.text_normalization import name_key, split_words
 from secretariat.db.statement_cache import alias
 from secretariat.db.version_conflicts import check_value_unchanged
-from secretariat.features.accounting.models import BankLine, BankMatch
 from secretariat.features.association import queries as association
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.queries import load_association
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.dues.models import Due
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.bank_models import BankLine, BankMatch
+from secretariat.features.ledger.models import (
     Account,
     Payment,
     Split,
 )
-from secretariat.features.finance.queries.allocations import (
+from secretariat.features.ledger.queries.allocations import (
     original_payment_id,
     select_splits,
 )
-from secretariat.features.finance.rules import AccountKind
+from secretariat.features.ledger.rules import AccountKind
 from secretariat.features.meetings.live_meeting.queries import load_live_meeting_detail
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, count_quorum

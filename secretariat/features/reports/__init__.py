@@ -6,12 +6,12 @@ from secretariat.core.roles import Permission
 FEATURE = Feature(
     package=__name__,
     depends_on=(
-        "accounting",
         "association",
+        "closing",
         "committees",
         "dues",
         "events",
-        "finance",
+        "ledger",
         "mail",
         "meetings",
         "members",

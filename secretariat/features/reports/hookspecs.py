@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.core.routes import Route
-    from secretariat.features.finance.rules.periods import AccountingPeriod
+    from secretariat.features.ledger.rules.periods import AccountingPeriod
     from secretariat.features.reports.queries.figure_builders import FigureSource, ReportContext
     from secretariat.features.reports.rules import Indicator, ReportCard, TimeGiven
 

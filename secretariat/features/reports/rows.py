@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from secretariat.core.i18n import _
 from secretariat.core.member_kind import MemberKind
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.indicators import get_indicator
 from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard, TimeGiven
 

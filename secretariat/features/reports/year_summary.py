@@ -28,7 +28,7 @@ from secretariat.features.committees.rules import is_mandate_active
 from secretariat.features.dues.queries import load_year_dues
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import OCCUPYING_STATES, EventState, RegistrationState
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.mail.rows import Enclosure, MailAttachment
 from secretariat.features.members.models import CompetenceDomain, Membership, Party, PartyDomain
 from secretariat.features.members.queries import select_current_memberships

@@ -18,7 +18,7 @@ from secretariat.core.text_normalization import normalize, split_words
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import Stationery
 from secretariat.features.events.rules import format_kind_plural
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.rules import Gender, infer_gender
 from secretariat.features.reports.rows import AllMembersYear, MemberEventVisit, MemberYear, OpenEvent
 from secretariat.features.reports.rules import TimeGiven

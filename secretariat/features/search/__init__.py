@@ -3,5 +3,5 @@
 from secretariat.core.registry import Feature
 
 FEATURE = Feature(
-    package=__name__, depends_on=("association", "dues", "events", "finance", "meetings", "members", "tasks")
+    package=__name__, depends_on=("association", "dues", "events", "ledger", "meetings", "members", "tasks")
 )

@@ -25,7 +25,7 @@ from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.tickets import load_party_registration_balances
 from secretariat.features.events.rows import format_ticket_balance
 from secretariat.features.events.rules import EXPECTED, NOT_COUNTED, RegistrationState
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.routes import MeetingRoute

@@ -6,17 +6,7 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=(
-        "accounting",
-        "association",
-        "committees",
-        "dues",
-        "events",
-        "finance",
-        "meetings",
-        "members",
-        "reports",
-    ),
+    depends_on=("association", "closing", "committees", "dues", "events", "ledger", "meetings", "members", "reports"),
     permission=Permission.COMMON,
     is_optional=True,
     title=N_("Commissions and volunteer hours"),

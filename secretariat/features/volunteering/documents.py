@@ -17,10 +17,10 @@ from secretariat.core.locale_formatting import (
     format_short_date,
 )
 from secretariat.core.text_normalization import sort_name
-from secretariat.features.accounting.rows import VolunteerPeriodRow
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import Stationery
 from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.closing.rows import VolunteerPeriodRow
 from secretariat.features.volunteering.rows import AnnualVolunteerHours, HoursRow
 from secretariat.features.volunteering.rules import minutes_to_workdays, sum_volunteer_hours
 from secretariat.features.volunteering.text import format_hours_purpose, format_rate_warning

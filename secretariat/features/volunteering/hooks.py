@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import CommitteeRoute
-from secretariat.features.accounting.hookspecs import PERIOD_DETAILS
+from secretariat.features.closing.hookspecs import PERIOD_DETAILS
 from secretariat.features.events.ui.shared.hookspecs import EVENT_ORGANISERS, EventOrganiser
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, TIME_GIVEN, ReportContribution
 from secretariat.features.volunteering import FEATURE
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
-    from secretariat.features.accounting.rows import PeriodAccounts
+    from secretariat.features.closing.rows import PeriodAccounts
     from secretariat.features.reports.rules import TimeGiven
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page

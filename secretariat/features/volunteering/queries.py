@@ -16,9 +16,9 @@ from secretariat.core.date_parsing_and_holidays import compute_end_datetime
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import alias
-from secretariat.features.accounting.rows import VolunteerPeriodRow
 from secretariat.features.association.queries import load_currency, load_time_zone, load_year_starting_in
 from secretariat.features.association.rules import ASSEMBLIES, MembershipPeriod
+from secretariat.features.closing.rows import VolunteerPeriodRow
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, is_mandate_active
 from secretariat.features.events.models import Event, Registration

@@ -8,7 +8,7 @@ from datetime import date
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,

@@ -562,7 +562,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
     def _show_undo_error(self, error: UserError) -> None:
         """Show why undo failed. For a payment in a locked period, offer to correct it today instead."""
         from secretariat.core.routes import PaymentsRoute
-        from secretariat.features.accounting.rules import PeriodLockedError
+        from secretariat.features.closing.rules import PeriodLockedError
 
         if isinstance(error, PeriodLockedError) and error.payment_id is not None:
             correct = partial(self.context.go_to, PaymentsRoute(error.payment_id))

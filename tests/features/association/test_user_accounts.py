@@ -18,7 +18,7 @@ from secretariat.core.roles import Permission, Role
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.errors import RoleError, UnknownUserError
 from secretariat.features.association.user_accounts import SaveUserAccount
-from secretariat.features.finance.models import Account, Transaction
+from secretariat.features.ledger.models import Account, Transaction
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules import State
 from tests.helpers.cli.runner import Run
@@ -113,7 +113,7 @@ def test_statement_that_bypasses_the_journal_is_checked(marie: Application) -> N
     marie.store.role = Role.SECRETARIAT
     with pytest.raises(RoleError), marie.store.write("") as unit:
         unit.session.execute(update(Account).values(name="Autre"))
-    assert "Autre" not in [account.name for account in marie.finance.accounts()]
+    assert "Autre" not in [account.name for account in marie.ledger.accounts()]
 
 
 def test_secretary_imports_members_without_payments_which_a_second_import_adds(

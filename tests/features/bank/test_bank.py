@@ -12,7 +12,6 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.progress import Progress
-from secretariat.features.accounting.models import BankStatement
 from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
 from secretariat.features.bank.reading.statement_file import open_statement
 from secretariat.features.bank.rows import BankImportResult
@@ -21,6 +20,7 @@ from secretariat.features.bank.rules.line_text_parsing import are_line_texts_com
 from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.bank.service import BankService, LineStillMatchedError, SharedLinesError
 from secretariat.features.bank.text import format_bank_import_result, format_statement_issue
+from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.formats.table_types import UnreadableFileError
 from tests.helpers.formats.statement_samples import CFONB, CFONB_FRANCS, LISTS, OFX, camt
 from tests.helpers.services.accounting_sample import match_bank_line

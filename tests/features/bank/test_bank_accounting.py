@@ -9,31 +9,31 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.features.accounting.bank_matches import BankMatchConflictError
-from secretariat.features.accounting.commands import UnlockAccounts
-from secretariat.features.accounting.documents.export_tables import build_accounting_tables
-from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssueKind
-from secretariat.features.accounting.rules import PeriodLockedError
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.recording import AlreadyMatchedError
 from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text import format_late_booking
+from secretariat.features.closing.commands import UnlockAccounts
+from secretariat.features.closing.documents.export_tables import build_accounting_tables
+from secretariat.features.closing.rows import AccountingDocumentKind, ClosingIssueKind
+from secretariat.features.closing.rules import PeriodLockedError
 from secretariat.features.dues.commands import CancelPayment, RefundCredit
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipFinalError
 from secretariat.features.dues.text import describe_payment_cancellation
-from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
-from secretariat.features.finance.mutations import CreditedChequeError
-from secretariat.features.finance.queries.accounts import load_account_balances
-from secretariat.features.finance.rows import TransactionFilter
-from secretariat.features.finance.rules import (
+from secretariat.features.ledger.bank_matches import BankMatchConflictError
+from secretariat.features.ledger.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
+from secretariat.features.ledger.mutations import CreditedChequeError
+from secretariat.features.ledger.queries.accounts import load_account_balances
+from secretariat.features.ledger.rows import TransactionFilter
+from secretariat.features.ledger.rules import (
     AccountKind,
     CategoryKey,
     PaymentMethod,
     PaymentReversal,
 )
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay
 from tests.helpers.services.bank import APRIL, take
 from tests.helpers.services.bank_sample import BRUME, accept_first_proposals, class_line, classed, import_bank_lines
@@ -55,7 +55,7 @@ def by_account(app: Application, on: date = YEAR.last_on) -> dict[str, Decimal]:
     """Return the balances that are not zero, by account name."""
     with app.store.read() as unit:
         amounts = load_account_balances(unit.session, on)
-    return {account.name: amounts[account.id] for account in app.finance.accounts() if amounts[account.id]}
+    return {account.name: amounts[account.id] for account in app.ledger.accounts() if amounts[account.id]}
 
 
 def balances(app: Application, span: AccountingPeriod = YEAR) -> tuple[Decimal, Decimal]:
@@ -74,19 +74,19 @@ def held(app: Application) -> list[int]:
 def test_a_line_of_a_locked_day_is_explained_on_the_first_open_one(app: Application, brume: int, is_late: bool) -> None:
     if not is_late:
         import_bank_lines(app, BRUME)
-    app.accounting.lock(LOCKED.last_on)
-    before = app.accounting.accounts(LOCKED)
+    app.closing.lock(LOCKED.last_on)
+    before = app.closing.accounts(LOCKED)
     (row,) = import_bank_lines(app, BRUME)
     assert (row.counts_on, held(app), balances(app)) == (OPEN.first_on, [brume], (0, 2100))
     accept_first_proposals(app, row)
-    after = app.accounting.accounts(LOCKED)
+    after = app.closing.accounts(LOCKED)
     assert (after.entries, after.totals) == (before.entries, before.totals)
     assert (app.dues.payments()[0].paid_on, balances(app)) == (OPEN.first_on, (600, 1500))
     assert "11/05/2027" in format_late_booking([(row, row.proposals[0].shares)]), "OLD-13"
     app.undo()
     assert balances(app) == (0, 2100)
     class_line(app, row, CategoryKey.OTHER_INCOME)
-    app.accounting.lock(date(2027, 5, 12))
+    app.closing.lock(date(2027, 5, 12))
     with pytest.raises(PeriodLockedError):
         app.service(BankService).unmatch(row.id)
 
@@ -213,7 +213,7 @@ def until(day: int) -> AccountingPeriod:
 def lacks(app: Application, span: AccountingPeriod = YEAR) -> dict[ClosingIssueKind, Decimal | None]:
     return {
         gap.lack: gap.amount
-        for gap in app.accounting.accounts(span).gaps
+        for gap in app.closing.accounts(span).gaps
         if gap.lack not in (ClosingIssueKind.STATEMENT, ClosingIssueKind.NO_OPENING)
     }
 
@@ -355,10 +355,10 @@ def test_unlocking_puts_late_lines_on_their_days_with_what_they_recorded(
 ) -> None:
     if is_typed:
         pay(app, brume, 600, THIRD)
-    app.accounting.lock(LOCKED.last_on)
+    app.closing.lock(LOCKED.last_on)
     accept_first_proposals(app, *import_bank_lines(app, CAME))
     accept_first_proposals(app, *import_bank_lines(app, WENT[PaymentReversal.BOUNCED]))
-    app.accounting.unlock(UnlockAccounts(first_on=YEAR.first_on, reason="Le relevé de mai"))
+    app.closing.unlock(UnlockAccounts(first_on=YEAR.first_on, reason="Le relevé de mai"))
     assert [balances(app, until(day)) for day in (2, 3, 7, 8)] == [(0, 2100), *[(600, 1500)] * 2, (0, 2100)]
     assert lacks(app, LOCKED) == {}
 
@@ -374,7 +374,7 @@ def test_a_deposit_slip_that_was_typed_afterwards_takes_the_day_of_its_line_and_
     accept_first_proposals(app, row)
     accept_first_proposals(app, *import_bank_lines(app, WENT[PaymentReversal.BOUNCED]))
     assert [balances(app, until(day)) for day in (4, 5, 8)] == [(0, 1500), (600, 1500), (0, 2100)]
-    assert [cheque.unpaid_on for cheque in app.accounting.accounts(YEAR).cheques] == [date(2027, 5, 8)]
+    assert [cheque.unpaid_on for cheque in app.closing.accounts(YEAR).cheques] == [date(2027, 5, 8)]
     app.service(BankService).unmatch(row.id)
     with pytest.raises(DepositSlipFinalError, match="a rejeté le chèque"):
         app.dues.undo_deposit_slip(deposit_slip.id)
@@ -391,12 +391,12 @@ def test_what_was_refunded_on_the_day_typed_is_credit_from_the_day_of_the_bank(a
 
 def test_switching_statements_off_keeps_the_accounts_and_drops_their_checks(app: Application, brume: int) -> None:
     import_bank_lines(app, BRUME)
-    before = app.accounting.accounts(YEAR)
+    before = app.closing.accounts(YEAR)
     assert ClosingIssueKind.LINES in {gap.lack for gap in before.gaps}
     assert AccountingDocumentKind.LINES in build_accounting_tables(before)
     assert held(app) == [brume]
     app.association.set_feature_enabled("bank", is_enabled=False)
-    after = app.accounting.accounts(YEAR)
+    after = app.closing.accounts(YEAR)
     assert (after.entries, after.figures, after.totals) == (before.entries, before.figures, before.totals)
     assert (lacks(app), held(app)) == ({}, [])
     assert AccountingDocumentKind.LINES not in build_accounting_tables(after)
@@ -412,13 +412,13 @@ def test_a_payment_cancelled_while_statements_are_off_still_releases_its_line(ap
 
 
 def account_id(app: Application, kind: AccountKind = AccountKind.BANK) -> int:
-    return next(account.id for account in app.finance.accounts() if account.kind is kind)
+    return next(account.id for account in app.ledger.accounts() if account.kind is kind)
 
 
 def spend(app: Application, amount: int, label: str) -> int:
     split = SplitDraft(Decimal(-amount), category_id=classed(app, 0, CategoryKey.RENT).counterpart.category_id)
     command = SaveTransaction(account_id=account_id(app), paid_on=THIRD, description=label, splits=(split,))
-    return app.finance.save_transaction(command)
+    return app.ledger.save_transaction(command)
 
 
 def test_a_typed_expense_is_ticked_by_its_line_and_cannot_then_disagree_with_it(app: Application) -> None:
@@ -426,29 +426,29 @@ def test_a_typed_expense_is_ticked_by_its_line_and_cannot_then_disagree_with_it(
     (row,) = import_bank_lines(app, "05/05/2027;PRLV SCI LOYER;820,00;")
     assert (row.is_certain, row.proposals[0].shares[0].transaction_id) == (True, expense_id)
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    (expense,) = app.finance.transactions(TransactionFilter())
+    (expense,) = app.ledger.transactions(TransactionFilter())
     assert expense.is_cleared
     split = SplitDraft(Decimal(-82), category_id=expense.splits[0].category_id)
     with pytest.raises(BankMatchConflictError, match="05/05/2027"):
-        app.finance.save_transaction(
+        app.ledger.save_transaction(
             SaveTransaction(
                 id=expense_id, version=expense.version, account_id=account_id(app), paid_on=THIRD, splits=(split,)
             )
         )
-    assert_undoable(app, lambda: app.finance.delete_transactions([expense_id]))
+    assert_undoable(app, lambda: app.ledger.delete_transactions([expense_id]))
     assert len(app.service(BankService).unmatched_dates()) == 1
 
 
 def test_a_transfer_keeps_the_other_accounts_tick_and_match_when_its_label_changes(app: Application) -> None:
-    cash_id = next(row.id for row in app.finance.accounts() if row.name == "Caisse")
+    cash_id = next(row.id for row in app.ledger.accounts() if row.name == "Caisse")
     splits, of_bank = (
         (SplitDraft(Decimal(-300), account_id=account_id(app)),),
         TransactionFilter(account_id=account_id(app)),
     )
-    transfer_id = app.finance.save_transaction(SaveTransaction(account_id=cash_id, paid_on=THIRD, splits=splits))
+    transfer_id = app.ledger.save_transaction(SaveTransaction(account_id=cash_id, paid_on=THIRD, splits=splits))
     accept_first_proposals(app, *import_bank_lines(app, "05/05/2027;VERSEMENT ESPECES;;300,00"))
-    (row,) = app.finance.transactions(of_bank)
-    app.finance.save_transaction(
+    (row,) = app.ledger.transactions(of_bank)
+    app.ledger.save_transaction(
         SaveTransaction(
             id=transfer_id,
             version=row.version,
@@ -458,13 +458,13 @@ def test_a_transfer_keeps_the_other_accounts_tick_and_match_when_its_label_chang
             description="Buvette",
         )
     )
-    (row,) = app.finance.transactions(of_bank)
+    (row,) = app.ledger.transactions(of_bank)
     assert (row.description, row.is_cleared, len(app.service(BankService).unmatched_dates())) == ("Buvette", True, 0)
 
 
 def test_a_line_pays_a_bill(app: Application) -> None:
     category_id = classed(app, 0, CategoryKey.RECEPTIONS).counterpart.category_id
-    app.finance.save_receivable(
+    app.ledger.save_receivable(
         SaveReceivable(
             counterparty="Traiteur Morvan",
             description="Buffet",
@@ -475,7 +475,7 @@ def test_a_line_pays_a_bill(app: Application) -> None:
     )
     (row,) = import_bank_lines(app, "05/05/2027;VIR EMIS TRAITEUR MORVAN;420,00;")
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    (paid,) = app.finance.transactions(TransactionFilter())
+    (paid,) = app.ledger.transactions(TransactionFilter())
     assert (paid.amount, paid.splits[0].receivable_id) == (-420, row.proposals[0].shares[0].receivable_id or 0)
 
 
@@ -504,9 +504,9 @@ def test_a_deposit_is_a_slip_and_something_else(app: Application, brume: int, is
 @pytest.mark.parametrize("is_locked", [False, True])
 def test_a_payment_moves_to_the_account_whose_line_confirms_it(app: Application, brume: int, is_locked: bool) -> None:
     pay(app, brume, 600, THIRD)
-    savings_id = app.finance.save_account(SaveAccount(name="Livret", kind=AccountKind.SAVINGS))
+    savings_id = app.ledger.save_account(SaveAccount(name="Livret", kind=AccountKind.SAVINGS))
     if is_locked:
-        app.accounting.lock(LOCKED.last_on)
+        app.closing.lock(LOCKED.last_on)
     take(app, f"Date;Libellé;Débit;Crédit\n{BRUME}\n", account_id=savings_id, answers={"days": "dmy"})
     assert_undoable(app, lambda: accept_first_proposals(app, *app.service(BankService).unmatched_lines()))
     assert (by_account(app), by_account(app, LOCKED.last_on)) == (
@@ -516,7 +516,7 @@ def test_a_payment_moves_to_the_account_whose_line_confirms_it(app: Application,
 
 
 def test_both_sides_of_a_transfer_confirm_one_transaction(app: Application) -> None:
-    savings_id = app.finance.save_account(SaveAccount(name="Livret", kind=AccountKind.SAVINGS))
+    savings_id = app.ledger.save_account(SaveAccount(name="Livret", kind=AccountKind.SAVINGS))
     (out,) = import_bank_lines(app, "13/05/2027;VIR VERS LIVRET;400,00;")
     accept_first_proposals(app, out)
     take(app, "Date;Libellé;Débit;Crédit\n14/05/2027;VIR INTERNE;;400,00\n", account_id=savings_id)
@@ -532,12 +532,12 @@ def test_both_sides_of_a_transfer_confirm_one_transaction(app: Application) -> N
 def test_the_first_statement_is_of_the_only_bank_and_opens_it_until_it_is_removed(app: Application, name: str) -> None:
     """TRE-06."""
     if name:
-        app.finance.save_account(SaveAccount(name=name, kind=AccountKind.BANK))
-    count = len(app.finance.accounts())
+        app.ledger.save_account(SaveAccount(name=name, kind=AccountKind.BANK))
+    count = len(app.ledger.accounts())
     take(app, APRIL)
-    assert (len(app.finance.accounts()), by_account(app)) == (count, {name or "Banque": Decimal("2653.78")})
+    assert (len(app.ledger.accounts()), by_account(app)) == (count, {name or "Banque": Decimal("2653.78")})
     app.service(BankService).remove_statement(app.service(BankService).statements(account_id(app))[0].id)
-    assert (len(app.finance.accounts()), by_account(app)) == (count, {})
+    assert (len(app.ledger.accounts()), by_account(app)) == (count, {})
 
 
 def test_a_payment_on_its_way_when_the_first_statement_starts_still_counts(app: Application, brume: int) -> None:

@@ -11,7 +11,6 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import NotFoundError, ValidationError
-from secretariat.features.accounting.bank_matches import PaymentReversedError
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.recording import AlreadyMatchedError
 from secretariat.features.bank.rows import ReconciliationLineRow
@@ -21,8 +20,9 @@ from secretariat.features.bank.text import format_bank_amount
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.features.finance.models import DepositSlip
-from secretariat.features.finance.rules import CategoryKey, PaymentMethod
+from secretariat.features.ledger.bank_matches import PaymentReversedError
+from secretariat.features.ledger.models import DepositSlip
+from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
 from secretariat.features.members.models import Party
 from tests.helpers.services.bank_sample import BRUME, CAILLOU, accept_first_proposals, classed, import_bank_lines
 from tests.helpers.services.dues_sample import COMPANIES, build_dues_call, prepare, prepare_with_dues, save_scale

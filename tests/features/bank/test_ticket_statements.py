@@ -12,13 +12,13 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.attachments import store_attachment
-from secretariat.features.accounting.models import BankStatement
 from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.service import BankService
 from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.finance.rows import TransactionFilter
-from secretariat.features.finance.rules import CategoryKey
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.bank_models import BankStatement
+from secretariat.features.ledger.rows import TransactionFilter
+from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import files_in, set_clock_date
 from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.privacy_sample import GUEST, find_person, find_values_in_tables
@@ -61,7 +61,7 @@ def test_each_ticket_is_certain_by_its_number_and_once(app: Application) -> None
     event_id = prepare_workshop(app)
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *ORDER))
     *lines, twice = banked(app, *ORDER, ORDER[0])
-    sold = sorted(row.id for row in app.finance.transactions(TransactionFilter()))[-2:]
+    sold = sorted(row.id for row in app.ledger.transactions(TransactionFilter()))[-2:]
     assert [match_row.proposals[0].shares[0].transaction_id for match_row in lines] == sold
     assert [match_row.is_certain for match_row in (*lines, twice)] == [True, True, False]
     for match_row in lines:
@@ -124,7 +124,7 @@ def test_the_file_of_a_site_is_neither_kept_nor_given_to_the_accountant(app: App
     banked(app, *ORDER)
     assert not find_values_in_tables(app, ("gluten",))
     as_formerly_kept(app, *ORDER)
-    app.accounting.export_archive(tmp_path / "a.zip", AccountingPeriod(date(2027, 1, 1), date(2027, 12, 31)))
+    app.closing.export_archive(tmp_path / "a.zip", AccountingPeriod(date(2027, 1, 1), date(2027, 12, 31)))
     assert [name for name, held in files_in(tmp_path / "a.zip").items() if b"gluten" in held] == []
 
 

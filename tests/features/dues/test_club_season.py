@@ -10,7 +10,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.rules.rates import Rate
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.meetings.commands import CompleteSender, SaveMeeting
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.members.commands import ChangeState, NewGuardian

@@ -93,7 +93,7 @@ def test_a_deposit_slip_that_is_undone_keeps_its_number_and_its_cheques_wait_aga
 def test_a_deposit_slip_that_the_bank_has_credited_is_no_longer_undone(app: Application) -> None:
     deposit_slip = app.dues.create_deposit_slip(three(app))
     entry = app.undo_log.next_undo()
-    app.finance.set_cleared([deposit_slip.id], True)
+    app.ledger.set_cleared([deposit_slip.id], True)
     for refused in (lambda: app.dues.undo_deposit_slip(deposit_slip.id), lambda: app.undo(entry)):
         with pytest.raises(DepositSlipFinalError, match="crédité"):
             refused()
@@ -161,7 +161,7 @@ def test_what_went_to_the_bank_otherwise_waits_for_no_deposit_slip(app: Applicat
     transfer = app.dues.record_payment(RecordPayment(payer="Untel", paid_on=TODAY, amount=Decimal(5)))
     app.dues.record_payments([cheque(None, "5", "9", payer="D’une liste")])
     assert_undoable(app, lambda: app.dues.mark_cheques_deposited([first]))
-    app.finance.set_cleared([second], True)
+    app.ledger.set_cleared([second], True)
     assert app.dues.undeposited_cheques().ids == (third,)
     for gone, error_type in (
         (transfer, NoFundsAvailableError),
@@ -183,12 +183,12 @@ def test_a_kept_cheque_is_received_from_its_deposit_slip_on_and_kept_again_when_
     clock.instant = JULY
     assert (app.dues.undeposited_cheques().since, due_of(app, company).balance) == (KEPT_UNTIL, 300)
     assert [share.left for share in app.dues.payment_batch([kept]).lines[0].shares] == [0]
-    before = app.dues.payments(), app.finance.accounts()
+    before = app.dues.payments(), app.ledger.accounts()
     deposit_slip = app.dues.create_deposit_slip([kept])
     assert due_of(app, company).balance == 0
     assert company in {row.party_id for row in app.dues.debts(date(2027, 7, 4))}
     app.dues.undo_deposit_slip(deposit_slip.id)
-    assert (tuple(replace(row, version=1) for row in app.dues.payments()), app.finance.accounts()) == before
+    assert (tuple(replace(row, version=1) for row in app.dues.payments()), app.ledger.accounts()) == before
 
 
 def test_a_kept_cheque_stays_in_sight_until_its_day_and_tells_what_was_paid_otherwise(

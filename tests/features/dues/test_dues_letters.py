@@ -13,7 +13,7 @@ from secretariat.features.association.commands import SetStatute, UpdateAssociat
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues.commands import CancelPayment, SetDueFollowUp
 from secretariat.features.dues.service.campaigns import ConcurrentRemindersError
-from secretariat.features.finance.rules import PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules import PaymentMethod, PaymentReversal
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState

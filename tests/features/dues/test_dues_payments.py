@@ -20,7 +20,7 @@ from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.dues.rules import Charge, DuesStatus
 from secretariat.features.dues.service.payments import OverpaidError, PaymentCancelledError
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.rules import State
 from tests.helpers.dues_status import Receipt, compute_status_on

@@ -33,7 +33,7 @@ from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
 from secretariat.features.dues.service.enrolments import NobodyToEnrolError
 from secretariat.features.dues.service.payments import NothingOwedError
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.members.commands import BulkChange, ChangeState
 from secretariat.features.members.rules import State
 from secretariat.features.members.rules.discounts import Discount
@@ -265,7 +265,7 @@ def test_a_new_year_carries_the_rates_over_and_leaves_undo_and_the_past_alone(
 
 def test_a_locked_period_is_corrected_from_today_on(app: Application, rates: dict[str, int]) -> None:
     anne, paul = (add_person(app, name, joined_on=date(2020, 1, 1)) for name in ("Anne Roy", "Paul Fabre"))
-    app.accounting.lock(date(2026, 12, 31))
+    app.closing.lock(date(2026, 12, 31))
     change_rate(app, anne, rates["Réduit"])
     change_amount(app, "Réduit", 30)
     leave(app, paul)

@@ -14,7 +14,7 @@ from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.dashboard import iter_debt_todos
 from secretariat.features.dues.hooks import _load_dues_figure
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.member_directory.cli import _echo_persons
 from secretariat.features.members.commands import BulkChange
 from secretariat.hookspecs.dashboard import TodoItem, Urgency

@@ -18,7 +18,7 @@ from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.rules.reminder_schedule import OTHER_REMINDER, ReminderHoldReason, ReminderLevel
 from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.finance.rules import AccountKind, CategoryKey, PaymentReversal
+from secretariat.features.ledger.rules import AccountKind, CategoryKey, PaymentReversal
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.deposit_slips import cheque
@@ -115,7 +115,7 @@ def test_a_bounce_and_its_fee_are_one_step(app: Application) -> None:
     version, ending = load_payment(app, payment_id).version, PaymentReversal.BOUNCED
     command = CancelPayment(id=payment_id, version=version, reason="Impayé", ending=ending, fee=Decimal(15))
     assert_undoable(app, lambda: app.dues.cancel_payment(command))
-    assert {row.kind: row.balance for row in app.finance.accounts() if row.balance} == {AccountKind.BANK: -15}
+    assert {row.kind: row.balance for row in app.ledger.accounts() if row.balance} == {AccountKind.BANK: -15}
 
 
 def test_a_late_sale_is_reminded_without_touching_the_dues_or_leading_to_a_notice(app: Application) -> None:

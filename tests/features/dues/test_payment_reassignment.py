@@ -9,12 +9,12 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
-from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.bank.service import BankService
+from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.dues.commands import AssignPayment, CancelPayment
 from secretariat.features.dues.service.payments import PaymentCancelledError
-from secretariat.features.finance.rules import PartlyRefundedError, PaymentMethod
+from secretariat.features.ledger.rules import PartlyRefundedError, PaymentMethod
 from tests.helpers.services.accounting_sample import match_bank_line, pay, statement
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.refunds import APRIL, BANK, MARCH, MAY, moves, overpaid, refund
@@ -84,7 +84,7 @@ def test_a_cheque_that_is_kept_stays_kept(app: Application) -> None:
 def test_a_locked_payment_moves_on_the_first_open_day(app: Application) -> None:
     wrong, right = two(app)
     pay(app, wrong, 200, MARCH)
-    app.accounting.lock(APRIL)
+    app.closing.lock(APRIL)
     assign(app, right)
     assert (paid(app, APRIL), paid(app, MAY)) == ({wrong: 200}, {right: 200})
     assert moves(app, BANK) == [(MARCH, 200)]
@@ -93,7 +93,7 @@ def test_a_locked_payment_moves_on_the_first_open_day(app: Application) -> None:
 def test_a_locked_payment_leaves_no_credit_to_the_wrong_member(app: Application) -> None:
     wrong, right = two(app)
     pay(app, wrong, 9_000, MARCH, keep_credit=True)
-    app.accounting.lock(APRIL)
+    app.closing.lock(APRIL)
     with pytest.raises(ValidationError, match="verrouillée"):
         assign(app, right)
 

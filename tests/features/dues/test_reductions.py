@@ -15,9 +15,9 @@ from secretariat.features.dues.commands import DeleteScale, RecordPayment, SaveS
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.members.commands import ChangeState, Readmit
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import State

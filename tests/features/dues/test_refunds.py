@@ -11,9 +11,9 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
-from secretariat.features.accounting.rules import PeriodLockedError
-from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.bank.rules.matching_types import MatchKind
+from secretariat.features.closing.rules import PeriodLockedError
+from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.dues.commands import (
     AdjustDue,
     AllocatePaymentCredit,
@@ -22,7 +22,7 @@ from secretariat.features.dues.commands import (
     RecordPayment,
 )
 from secretariat.features.dues.documents import build_payments_table
-from secretariat.features.finance.rules import PartlyRefundedError, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules import PartlyRefundedError, PaymentMethod, PaymentReversal
 from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay, set_clock_date, statement
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.refunds import APRIL, BANK, CASH, CHEQUES, MARCH, MAY, moves, overpaid, refund
@@ -42,7 +42,7 @@ def test_a_part_of_a_credit_is_refunded_on_its_day_and_nothing_is_owed_for_it(ap
     assert [app.dues.debts(day) for day in days] == owed
     assert moves(app, BANK) == [(MARCH, 580), (APRIL, -200)]
     assert moves(app, LedgerAccount.ADVANCES) == [(MARCH, -280), (APRIL, 200)]
-    assert sum(line.amount for line in app.accounting.accounts(YEAR).payments) == 380
+    assert sum(line.amount for line in app.closing.accounts(YEAR).payments) == 380
     receipt = build_payments_table([row], "EUR")
     assert (receipt.rows[1][3], receipt.rows[1][4][1:7], receipt.total[4][:6]) == ("Remboursé", "200,00", "380,00")
 
@@ -123,7 +123,7 @@ def test_a_refund_that_the_bank_shows_is_neither_taken_away_nor_undone(app: Appl
 def test_a_locked_credit_is_refunded_afterwards_and_a_locked_refund_stays(app: Application) -> None:
     overpaid(app)
     refund_id = app.dues.refund_credit(refund(app, 100))
-    app.accounting.lock(MAY)
+    app.closing.lock(MAY)
     for refused in (lambda: app.dues.withdraw_refund(refund_id), lambda: app.dues.refund_credit(refund(app, 5, MAY))):
         with pytest.raises(PeriodLockedError):
             refused()

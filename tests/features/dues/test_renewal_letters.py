@@ -19,7 +19,7 @@ from secretariat.features.dues.dashboard import iter_newcomer_call_todos
 from secretariat.features.dues.routes import SendDuesCallRoute
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Mailing

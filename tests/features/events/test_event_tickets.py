@@ -10,9 +10,9 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import DuplicatePaymentError, ValidationError
-from secretariat.features.accounting.rules import PeriodLockedError
 from secretariat.features.bank.rules.matching_types import MatchProof
 from secretariat.features.bank.service import BankService
+from secretariat.features.closing.rules import PeriodLockedError
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.commands.tickets import (
     EditRegistration,
@@ -24,8 +24,8 @@ from secretariat.features.events.letter_templates import REGISTRATION, REMINDER
 from secretariat.features.events.rows import RegistrationRow
 from secretariat.features.events.rules.tickets import TicketType
 from secretariat.features.events.service.ticket_edits_and_payments import NoOverpaymentError
-from secretariat.features.finance.queries.entries import load_entries
-from secretariat.features.finance.rules import AccountingBasis
+from secretariat.features.ledger.queries.entries import load_entries
+from secretariat.features.ledger.rules import AccountingBasis
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.event_tickets import again, listed, pay
 from tests.helpers.services.tickets_sample import (
@@ -239,7 +239,7 @@ def test_the_places_of_a_locked_period_do_not_move(app: Application) -> None:
     last_on, (event_id, row) = date(2027, 5, 31), listed(app, "Paul Martin")
     (noted,) = pay(app, row, 90, "transfer", paid_on=last_on).payments
     entry, before = app.history()[0].id, printed()
-    app.accounting.lock(last_on)
+    app.closing.lock(last_on)
     for change in (
         lambda: app.tickets.delete_payment(noted.id),
         lambda: app.undo(entry),

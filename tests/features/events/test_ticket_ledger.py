@@ -14,13 +14,13 @@ from secretariat.features.events.commands.tickets import EditRegistration
 from secretariat.features.events.rows import EventMoney
 from secretariat.features.events.rules import EventKind
 from secretariat.features.events.ui.shared.event_text import format_prices
-from secretariat.features.finance.commands import SplitDraft
-from secretariat.features.finance.models import Transaction
-from secretariat.features.finance.mutations import add_transaction
-from secretariat.features.finance.queries.accounts import load_default_account_id
-from secretariat.features.finance.queries.entries import load_entries
-from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow, TransactionFilter
-from secretariat.features.finance.rules import AccountingBasis, AccountKind, CategoryKey, ReceivableKind
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.models import Transaction
+from secretariat.features.ledger.mutations import add_transaction
+from secretariat.features.ledger.queries.accounts import load_default_account_id
+from secretariat.features.ledger.queries.entries import load_entries
+from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow, TransactionFilter
+from secretariat.features.ledger.rules import AccountingBasis, AccountKind, CategoryKey, ReceivableKind
 from tests.helpers.services.event_tickets import TODAY, again, listed, pay
 from tests.helpers.services.tickets_sample import HELLOASSO, TWELVE_TICKETS, build_list_import, prepare_workshop
 from tests.helpers.tables import assert_undoable
@@ -29,12 +29,12 @@ pytestmark = pytest.mark.both_databases
 
 
 def load_debts(app: Application) -> tuple[ReceivableRow, ...]:
-    return app.finance.receivables(ReceivableFilter(kinds=(ReceivableKind.TICKET,)))
+    return app.ledger.receivables(ReceivableFilter(kinds=(ReceivableKind.TICKET,)))
 
 
 def load_balances(app: Application) -> dict[AccountKind, Decimal]:
     """Return the balances outside the bank, which holds the sample's dues."""
-    accounts = (account for account in app.finance.accounts() if account.kind is not AccountKind.BANK)
+    accounts = (account for account in app.ledger.accounts() if account.kind is not AccountKind.BANK)
     return {account.kind: account.balance for account in accounts if account.balance}
 
 
@@ -61,7 +61,7 @@ def test_a_training_is_a_service_and_a_free_event_owes_nothing(app: Application)
         create_event(app, TODAY),
     ):
         app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
-    (debt,) = app.finance.receivables(ReceivableFilter(is_open=False))
+    (debt,) = app.ledger.receivables(ReceivableFilter(is_open=False))
     assert (debt.name, debt.category, debt.amount) == ("Luc Roy", "Formations et prestations", 450)
 
 
@@ -137,7 +137,7 @@ def test_a_place_of_a_locked_period_changes_from_today_on(app: Application) -> N
     last_on, event_id = date(2027, 5, 31), create_event(app, date(2027, 5, 10), guest_price=Decimal(20))
     app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
     before = load_locked_postings()
-    app.accounting.lock(last_on)
+    app.closing.lock(last_on)
     app.events.cancel_registration(app.events.registrations(event_id)[0].id)
     app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Lenoir"))
     assert [(debt.name, debt.called_on) for debt in load_debts(app)] == [("Zoé Lenoir", TODAY)]
@@ -146,7 +146,7 @@ def test_a_place_of_a_locked_period_changes_from_today_on(app: Application) -> N
 
 def test_online_tickets_of_a_locked_period_enter_on_the_first_open_day_with_a_notice(app: Application) -> None:
     event_id, seen = prepare_workshop(app), list[Changes]()
-    app.accounting.lock(date(2027, 5, 31))
+    app.closing.lock(date(2027, 5, 31))
     app.store.changes.subscribe(seen.append)
     command = build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[1])
     assert_undoable(app, lambda: app.tickets.import_participants(command))
@@ -157,7 +157,7 @@ def test_online_tickets_of_a_locked_period_enter_on_the_first_open_day_with_a_no
 def test_an_event_totals_what_its_filter_on_the_book_lists(app: Application) -> None:
     event_id = listed(app, "Luc Roy\nZoé Lenoir")[0]
     pay(app, app.events.registrations(event_id)[0], 90)
-    categories = {category.key: category.id for category in app.finance.categories()}
+    categories = {category.key: category.id for category in app.ledger.categories()}
     for key, amount in ((CategoryKey.SALES, 55), (CategoryKey.RECEPTIONS, -420)):
         split = SplitDraft(Decimal(amount), category_id=categories[key], event_id=event_id)
         with app.store.write("Entered") as unit:
@@ -167,4 +167,4 @@ def test_an_event_totals_what_its_filter_on_the_book_lists(app: Application) -> 
     text = " ".join(format_prices(app.events.detail(event_id)).replace("−", "-").split())
     assert "90,00 € à recevoir" in text
     assert text.endswith("résultat à ce jour -275,00 € · résultat prévu -185,00 €")
-    assert sum(row.share for row in app.finance.transactions(TransactionFilter(event_id=event_id))) == 145 - 420
+    assert sum(row.share for row in app.ledger.transactions(TransactionFilter(event_id=event_id))) == 145 - 420

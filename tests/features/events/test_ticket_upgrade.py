@@ -12,9 +12,9 @@ import sqlalchemy as sa
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
-from secretariat.features.finance.queries.entries import load_entries
-from secretariat.features.finance.rules import AccountingBasis
-from secretariat.features.finance.rules.entries import TargetKind
+from secretariat.features.ledger.queries.entries import load_entries
+from secretariat.features.ledger.rules import AccountingBasis
+from secretariat.features.ledger.rules.entries import TargetKind
 from tests.helpers.revisions import create_at_revision
 
 pytestmark = pytest.mark.slow  # upgrades of old files
@@ -87,7 +87,7 @@ def test_upgrade_keeps_what_places_paid_and_owe_and_the_locked_income(
     app = Application(Store.open(target, clock=clock))
     rows = [row for event_id in (1, 2) for row in app.events.registrations(event_id)]
     assert {row.name: (row.paid, row.left) for row in rows} == {name: place[-2:] for name, place in PLACES.items()}
-    assert {account.kind: account.balance for account in app.finance.accounts()} == {
+    assert {account.kind: account.balance for account in app.ledger.accounts()} == {
         "bank": 125,
         "cash": 70,
         "cheques": 0,

@@ -16,12 +16,12 @@ from secretariat.core.errors import ValidationError
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import CancelPayment
-from secretariat.features.finance.commands import SaveTransaction, SplitDraft
-from secretariat.features.finance.mutations import move_amounts
-from secretariat.features.finance.rules import AccountKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.gifts.commands import CancelTaxReceipt
 from secretariat.features.gifts.rules import ReceiptNeed, TaxReceiptError
 from secretariat.features.gifts.service import GiftsService
+from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.mutations import move_amounts
+from secretariat.features.ledger.rules import AccountKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.rules import Channel
 from tests.helpers.pdf.pdf_samples import flat, texts
@@ -71,7 +71,7 @@ def test_every_split_to_the_category_is_a_gift_of_its_payer(app: Application, gi
     assert (book.total, gifts.book(2026).total, [period.year for period in book.years]) == (280, 30, [2027, 2026])
     assert sorted((donor.count, donor.total) for donor in book.donors) == [(1, 60), (2, 215)]
     assert [gift.amount for gift in gifts.party_gifts(member)] == [60]
-    assert next(row.balance for row in app.finance.accounts() if row.kind is AccountKind.CHEQUES) == 230
+    assert next(row.balance for row in app.ledger.accounts() if row.kind is AccountKind.CHEQUES) == 230
 
 
 def test_no_receipt_is_issued_before_the_confirmation(app: Application) -> None:
@@ -190,7 +190,7 @@ def test_a_gift_with_a_receipt_cannot_be_changed_or_deleted(app: Application, gi
     receipt_id = issue(app, gift)
     split = SplitDraft(Decimal(50), category_id=find_category_id(app, CategoryKey.GIFTS))
     same = SaveTransaction(id=gift, paid_on=app.today, splits=(split,), payer=DONOR, method=PaymentMethod.CASH)
-    app.finance.save_transaction(replace(same, note="Merci"))
+    app.ledger.save_transaction(replace(same, note="Merci"))
     changes: tuple[dict[str, Any], ...] = (
         {"splits": (split._replace(amount=Decimal(40)),)},
         {"splits": (split._replace(category_id=find_category_id(app, CategoryKey.SALES)),)},
@@ -200,11 +200,11 @@ def test_a_gift_with_a_receipt_cannot_be_changed_or_deleted(app: Application, gi
     )
     for change in changes:
         with pytest.raises(TaxReceiptError, match="RF-2027-0001"):
-            app.finance.save_transaction(replace(same, **change))
+            app.ledger.save_transaction(replace(same, **change))
     with pytest.raises(TaxReceiptError, match="RF-2027-0001"):
-        app.finance.delete_transactions([gift])
+        app.ledger.delete_transactions([gift])
     gifts.cancel_receipt(CancelTaxReceipt(id=receipt_id, reason="Erreur"))
-    app.finance.delete_transactions([gift])
+    app.ledger.delete_transactions([gift])
     assert (gifts.book().total, len(gifts.book().receipts)) == (0, 1)
 
 

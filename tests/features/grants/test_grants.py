@@ -23,7 +23,6 @@ from secretariat.features.association.models import Association, StatuteText
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.finance.rules import CategoryKey
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
@@ -46,6 +45,7 @@ from secretariat.features.grants.rules import (
 )
 from secretariat.features.grants.service import GrantSettledError, GrantsService
 from secretariat.features.grants.text import list_dossier_warnings
+from secretariat.features.ledger.rules import CategoryKey
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.rules import MeetingState

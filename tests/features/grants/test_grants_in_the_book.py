@@ -12,13 +12,13 @@ from secretariat.application import Application
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
 from secretariat.core.registry import list_optional_features
 from secretariat.features.association.models import Association, PeriodLock
-from secretariat.features.finance.commands import ReceiptFile, SaveTransaction, SplitDraft
-from secretariat.features.finance.rows import ReceivableFilter, TransactionFilter
-from secretariat.features.finance.rules import AccountKind, CategoryKey
 from secretariat.features.grants.commands import RecordGrantAgreement, RecordGrantDecision, ShareExpenses
 from secretariat.features.grants.rules import AidType, GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.grant_detail_cards import build_grant_progress_steps
+from secretariat.features.ledger.commands import ReceiptFile, SaveTransaction, SplitDraft
+from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rules import AccountKind, CategoryKey
 from tests.helpers.services.grants import NOTIFIED, PAID_ON, TODAY, asked, book, granted, pay, row
 from tests.helpers.tables import assert_undoable
 
@@ -39,11 +39,11 @@ def lock(app: Application) -> None:
 
 
 def owed(app: Application, on: date | None = None) -> list[Decimal]:
-    return sorted(receivable.balance for receivable in app.finance.receivables(ReceivableFilter(on=on)))
+    return sorted(receivable.balance for receivable in app.ledger.receivables(ReceivableFilter(on=on)))
 
 
 def amounts(app: Application) -> list[Decimal]:
-    return sorted(transaction.amount for transaction in app.finance.transactions(TransactionFilter()))
+    return sorted(transaction.amount for transaction in app.ledger.transactions(TransactionFilter()))
 
 
 def decide(app: Application, id_: int, amount: int) -> None:
@@ -96,12 +96,12 @@ def test_aid_in_kind_and_a_deleted_grant_are_owed_nothing(app: Application) -> N
 
 def test_a_payment_typed_in_the_book_is_the_planned_advance_while_it_exists(app: Application) -> None:
     pay(app, id_ := granted(app, 5000), 3000, done_on=None, due_on=PAID_ON)
-    (receivable,) = app.finance.receivables(ReceivableFilter(grant_id=id_))
-    income = app.finance.save_transaction(
+    (receivable,) = app.ledger.receivables(ReceivableFilter(grant_id=id_))
+    income = app.ledger.save_transaction(
         SaveTransaction(paid_on=PAID_ON, splits=(SplitDraft(Decimal(3000), receivable.id),))
     )
     assert [(step.due_on, step.done_on) for step in row(app, id_).advances] == [(PAID_ON, PAID_ON)]
-    app.finance.delete_transactions([income])
+    app.ledger.delete_transactions([income])
     assert [step.done_on for step in row(app, id_).advances] == [None]
 
 
@@ -124,7 +124,7 @@ def test_picked_expenses_follow_their_transactions_and_bring_their_receipts(app:
     assert ([line.kept for line in service.detail(id_).lines], service.detail(fair).actual_cost) == ([325, 50], 180)
     (proofs,) = (paper for paper in service.dossier(id_).documents if paper.kind is GrantDocumentKind.VOUCHERS)
     assert [name for name, _digest in proofs.files] == ["01-bail.jpg"]
-    app.finance.delete_transactions([late])
+    app.ledger.delete_transactions([late])
     assert service.detail(id_).actual_cost == 350
 
 
@@ -139,7 +139,7 @@ def test_nothing_is_given_back_of_money_that_never_came(app: Application) -> Non
 
 def test_an_import_adds_to_the_book_only_what_is_not_there(app: Application, tmp_path: Path) -> None:
     service, id_, file = app.service(GrantsService), granted(app), tmp_path / "balance.csv"
-    cash = next(account.id for account in app.finance.accounts() if account.kind is AccountKind.CASH)
+    cash = next(account.id for account in app.ledger.accounts() if account.kind is AccountKind.CASH)
     for amount, key in ((-600, CategoryKey.RENT), (-700, CategoryKey.RENT), (-420, CategoryKey.OTHER_EXPENSES)):
         book(app, amount, key)
     file.write_text("Compte;Libellé;Payé\n613;Loyers;2000", "utf-8")
@@ -148,7 +148,7 @@ def test_an_import_adds_to_the_book_only_what_is_not_there(app: Application, tmp
     file.write_text("Compte;Libellé;Payé\n613;Loyers;1300\n;Traiteur;420\n623;Affiches;90", "utf-8")
     service.import_expenses(id_, file, account_id=cash)
     assert (amounts(app), service.detail(id_).actual_cost) == ([-700, -600, -420, -90], 1810)
-    assert [expense.amount for expense in app.finance.transactions(TransactionFilter(account_id=cash))] == [-90]
+    assert [expense.amount for expense in app.ledger.transactions(TransactionFilter(account_id=cash))] == [-90]
 
 
 def test_an_import_for_a_locked_year_books_on_the_first_open_day_and_says_so(app: Application, tmp_path: Path) -> None:

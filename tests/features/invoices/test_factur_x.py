@@ -12,10 +12,10 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.features.dues.commands import AdjustDue
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice
 from secretariat.features.invoices.rules import format_undeliverable_invoice_warning
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.correspondence import LETTER
 from secretariat.features.members.models import Party
 from tests.helpers.services.dues_letters_sample import create_debtors, pay

@@ -27,16 +27,16 @@ from secretariat.features.events.commands import CreateEvent, RegisterParticipan
 from secretariat.features.events.commands.tickets import EditRegistration
 from secretariat.features.events.rows import RegistrationRow
 from secretariat.features.events.rules import EventKind
-from secretariat.features.finance.commands import SaveReceivable
-from secretariat.features.finance.invoicing import InvoiceImmutableError
-from secretariat.features.finance.queries.entries import load_entries
-from secretariat.features.finance.rows import ReceivableFilter
-from secretariat.features.finance.rules import AccountingBasis, AdjustmentKind, CategoryKey
-from secretariat.features.finance.rules.entries import TargetKind
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
 from secretariat.features.invoices.rules import compute_late_penalty, compute_net_amounts
 from secretariat.features.invoices.service import CannotInvoiceError, InvoicesService
+from secretariat.features.ledger.commands import SaveReceivable
+from secretariat.features.ledger.invoicing import InvoiceImmutableError
+from secretariat.features.ledger.queries.entries import load_entries
+from secretariat.features.ledger.rows import ReceivableFilter
+from secretariat.features.ledger.rules import AccountingBasis, AdjustmentKind, CategoryKey
+from secretariat.features.ledger.rules.entries import TargetKind
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState, StaleReason
@@ -461,12 +461,12 @@ def test_a_debtor_without_a_record_cannot_be_invoiced(app: Application) -> None:
 def test_a_sale_is_invoiced_to_the_record_that_has_the_name_of_its_debtor(
     app: Application, members: dict[str, int]
 ) -> None:
-    category = next(row for row in app.finance.categories() if row.key is CategoryKey.SPONSORING)
+    category = next(row for row in app.ledger.categories() if row.key is CategoryKey.SPONSORING)
     sale = SaveReceivable(
         called_on=app.today, amount=Decimal(800), category_id=category.id, description="Bannière", counterparty="ecume"
     )
     service = app.service(InvoicesService)
-    ids = service.issue_invoices(IssueInvoices(due_ids=(app.finance.save_receivable(sale),), taxation=Taxation.OUTSIDE))
+    ids = service.issue_invoices(IssueInvoices(due_ids=(app.ledger.save_receivable(sale),), taxation=Taxation.OUTSIDE))
     for text in read_letter_texts(service.prepare_invoices(ids), members["Écume"]):
         assert ("Bannière" in text, "800,00 €" in text) == (True, True)
 
@@ -476,7 +476,7 @@ def test_a_sale_is_invoiced_to_the_record_that_has_the_name_of_its_debtor(
 def test_a_non_member_is_invoiced_at_the_typed_address_and_not_chased_before_the_due_date(
     app: Application, kind: PartyKind
 ) -> None:
-    category = next(row for row in app.finance.categories() if row.key is CategoryKey.SPONSORING)
+    category = next(row for row in app.ledger.categories() if row.key is CategoryKey.SPONSORING)
     called_on, service = app.today - timedelta(days=60), app.service(InvoicesService)
     sale = SaveReceivable(
         called_on=called_on,
@@ -485,7 +485,7 @@ def test_a_non_member_is_invoiced_at_the_typed_address_and_not_chased_before_the
         description="Logo Sylva",
         counterparty="Sylva",
     )
-    id_ = app.finance.save_receivable(sale)
+    id_ = app.ledger.save_receivable(sale)
     debtor = SaveDebtor(kind=kind, street="2 rue du Port", postcode="79000", city="Niort")
     ids = service.issue_invoices(IssueInvoices(due_ids=(id_,), taxation=Taxation.OUTSIDE, debtor=debtor))
     (debt,) = service.debts([id_])
@@ -495,7 +495,7 @@ def test_a_non_member_is_invoiced_at_the_typed_address_and_not_chased_before_the
     with app.store.read() as unit:
         assert [(row.due_on, row.overdue) for row in load_other_debts(unit.session, app.today)] == [(app.today, 0)]
     service.credit_invoice(CreditInvoice(id=ids[0], reason="Erreur"))
-    assert app.finance.receivables(ReceivableFilter(ids=(id_,)))[0].due_on == called_on
+    assert app.ledger.receivables(ReceivableFilter(ids=(id_,)))[0].due_on == called_on
 
 
 @pytest.mark.parametrize("year", [2026, 2027])
@@ -518,4 +518,4 @@ def test_an_invoice_names_the_activities_and_the_discount_in_its_amount(app: App
     ((text, amount),) = service.invoices().rows[0].lines
     assert text.endswith(f"(COT-{year}-0001) – avec Piano – après réduction")
     assert amount == 171
-    assert app.finance.report(2026, AccountingBasis.ACCRUAL).income == 171, "the next season is not accrued"
+    assert app.ledger.report(2026, AccountingBasis.ACCRUAL).income == 171, "the next season is not accrued"

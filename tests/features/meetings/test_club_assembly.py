@@ -10,7 +10,7 @@ from secretariat.application import Application
 from secretariat.core.i18n import get_language, set_language
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.meetings.commands import CompleteSender, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.planning.rules import compute_agenda_years

@@ -8,7 +8,7 @@ from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.meetings.text import format_reasons
 from tests.helpers.backdating import on_day
 from tests.helpers.club import CHOIR_RATES, create_club

@@ -22,10 +22,10 @@ from secretariat.features.dues.models import Campaign, Due, Scale
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import RegistrationState
-from secretariat.features.finance.commands import SplitDraft
-from secretariat.features.finance.models import Payment
-from secretariat.features.finance.mutations import save_payment
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.models import Payment
+from secretariat.features.ledger.mutations import save_payment
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.models import Attendance, Meeting
 from secretariat.features.meetings.rules import AttendanceStatus

@@ -14,7 +14,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.model_base import Base
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 
 
 def _growing() -> set[str]:

@@ -15,7 +15,7 @@ from secretariat.application import Application
 from secretariat.db.partial_revert import get_model_class
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import OnMerge, Party
 from secretariat.features.merge.policies import get_merge_policies
@@ -61,9 +61,9 @@ def test_any_members_of_a_generated_file_are_merged_and_separated(demonstration:
     minutes and a frozen roll."""
     app, random = Application(Store.open(shutil.copy(demonstration, tmp_path / "demo.secretariat"))), Random(38)
     app.meetings.freeze_roll(app.meetings.find(app.meetings.next_assembly_reference()))
-    app.accounting.lock(until := app.today - timedelta(days=90))
+    app.closing.lock(until := app.today - timedelta(days=90))
     span = AccountingPeriod(date(2020, 1, 1), until)
-    before, figures = dump_tables(app.store), app.accounting.accounts(span).figures
+    before, figures = dump_tables(app.store), app.closing.accounts(span).figures
     assert app.minute_book.entries()
     with app.store.read() as unit:
         persons = list(unit.session.scalars(select(Party.id).where(Party.kind == "person").order_by(Party.id)))
@@ -81,7 +81,7 @@ def test_any_members_of_a_generated_file_are_merged_and_separated(demonstration:
             merge_ids.append(merge(app, seen.kept.id, seen.absorbed.id, sources=sources, staying=staying))
             left.remove(seen.absorbed.id)
         assert app.minute_book.verify() is None
-        assert app.accounting.accounts(span).figures == figures
+        assert app.closing.accounts(span).figures == figures
         while merge_ids:
             first = next(
                 merge_id

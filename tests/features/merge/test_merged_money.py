@@ -12,10 +12,10 @@ from secretariat.application import Application
 from secretariat.db.change_journal import journal_change
 from secretariat.features.association.models import PeriodLock
 from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.finance.models import Payment, Receivable, Transaction
-from secretariat.features.finance.mutations import refund_credit
-from secretariat.features.finance.rows import ReceivableFilter, TransactionFilter
-from secretariat.features.finance.rules import PaymentMethod, ReceivableKind
+from secretariat.features.ledger.models import Payment, Receivable, Transaction
+from secretariat.features.ledger.mutations import refund_credit
+from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rules import PaymentMethod, ReceivableKind
 from secretariat.features.members.rules.errors import InUseError
 from tests.helpers.services import event_tickets
 from tests.helpers.services.accounting_sample import pay
@@ -41,8 +41,8 @@ def test_a_claim_and_a_gift_follow_the_merge_and_return(app: Application, is_loc
     ]
     merge_id = merge(app, both.old, both.new)
     others = ReceivableFilter(party_id=both.old, kinds=(ReceivableKind.OTHER,))
-    assert [row.id for row in app.finance.receivables(others)] == [claim]
-    assert gift in [row.id for row in app.finance.transactions(TransactionFilter(party_id=both.old))]
+    assert [row.id for row in app.ledger.receivables(others)] == [claim]
+    assert gift in [row.id for row in app.ledger.transactions(TransactionFilter(party_id=both.old))]
     with app.store.read() as unit:
         booked_to = {unit.get(Receivable, claim).booked_to, unit.get(Transaction, gift).booked_to}
     assert booked_to == {both.new if is_locked else None}
@@ -70,7 +70,7 @@ def test_a_duplicate_due_stays_cancelled_once_its_money_was_refunded(app: Applic
     assert "reste annulé" in app.merge.preview_unmerge(merge_id).stays[-1].title
     app.merge.unmerge(merge_id)
     assert [(due.is_cancelled, due.paid) for due in app.dues.member_dues(both.new)] == [(True, 0)]
-    assert app.finance.count_unbalanced() == 0
+    assert app.ledger.count_unbalanced() == 0
 
 
 def test_a_merge_journaled_with_allocations_is_separated_without_moving_money(app: Application) -> None:
@@ -84,7 +84,7 @@ def test_a_merge_journaled_with_allocations_is_separated_without_moving_money(ap
     app.merge.unmerge(merge_id)
     with app.store.read() as unit:
         assert unit.session.scalar(select(Payment.party_id).filter_by(id=payment_id)) == both.new
-    assert app.finance.count_unbalanced() == 0
+    assert app.ledger.count_unbalanced() == 0
 
 
 def test_of_two_registrations_the_paid_one_stays(app: Application) -> None:

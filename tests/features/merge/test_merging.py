@@ -16,10 +16,10 @@ from secretariat.db.store import Store
 from secretariat.features.dues.commands import AdjustDue
 from secretariat.features.dues.models import Due
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
-from secretariat.features.finance.rules.invoice_tax import Taxation
-from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.members.commands import AddConsent, AddMember, ChangeState
@@ -141,18 +141,18 @@ def test_nothing_moves_in_locked_accounts_whether_they_were_locked_before_or_sin
 ) -> None:
     both = prepare_duplicates(app)
     pay(app, both.new, 100, date(2027, 3, 10))
-    app.accounting.lock(SPRING.last_on)
-    locked = app.accounting.accounts(SPRING)
+    app.closing.lock(SPRING.last_on)
+    locked = app.closing.accounts(SPRING)
     merge_id = merge(app, both.old, both.new)
-    assert app.accounting.accounts(SPRING).figures == locked.figures
+    assert app.closing.accounts(SPRING).figures == locked.figures
     assert len(app.dues.payments_for(both.old)) == 2
     set_clock_date(clock, date(2027, 6, 10))
-    app.accounting.lock(date(2027, 6, 5))
+    app.closing.lock(date(2027, 6, 5))
     half = AccountingPeriod(SPRING.first_on, date(2027, 6, 5))
-    locked = app.accounting.accounts(half)
+    locked = app.closing.accounts(half)
     assert "reste annulé" in app.merge.preview_unmerge(merge_id).stays[0].title
     app.merge.unmerge(merge_id)
-    assert app.accounting.accounts(half).figures == locked.figures
+    assert app.closing.accounts(half).figures == locked.figures
     assert [(due.is_cancelled, due.paid) for due in app.dues.member_dues(both.new)] == [(True, 0)]
 
 
@@ -161,12 +161,12 @@ def test_nor_where_a_due_was_paid_in_locked_days_and_only_called_since(app: Appl
     pay(app, both.new, 100, date(2027, 3, 10))
     with app.store.write("Called after it was paid") as unit:
         unit.session.query(Due).filter_by(party_id=both.new).one().called_on = date(2027, 4, 2)
-    app.accounting.lock(SPRING.last_on)
-    locked = app.accounting.accounts(SPRING).figures
+    app.closing.lock(SPRING.last_on)
+    locked = app.closing.accounts(SPRING).figures
     merge_id = merge(app, both.old, both.new)
-    assert app.accounting.accounts(SPRING).figures == locked
+    assert app.closing.accounts(SPRING).figures == locked
     app.merge.unmerge(merge_id)
-    assert app.accounting.accounts(SPRING).figures == locked
+    assert app.closing.accounts(SPRING).figures == locked
 
 
 def test_a_frozen_roll_keeps_both_lines_and_one_vote_and_the_pouvoir_follows(app: Application) -> None:

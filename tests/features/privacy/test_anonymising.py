@@ -16,13 +16,13 @@ from secretariat.core.errors import UserError
 from secretariat.db.attachments import attachment
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
-from secretariat.features.accounting.models import BankStatement
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.bank_models import BankStatement
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules import Channel
@@ -73,14 +73,14 @@ def without_the_banks_file(app: Application) -> None:
 def figures(app: Application, sample: PrivacySample) -> object:
     return (
         build_integrity_report(app),
-        app.accounting.accounts(YEAR).figures,
+        app.closing.accounts(YEAR).figures,
         app.events.detail(sample.event).row.counts,
     )
 
 
 def test_nothing_holds_what_was_erased_and_the_locked_accounts_hold(app: Application, sample: PrivacySample) -> None:
     without_the_banks_file(app)
-    app.accounting.lock(date(2027, 3, 31))
+    app.closing.lock(date(2027, 3, 31))
     before = figures(app, sample)
     assert {value for _table, value in find_values_in_tables(app)} >= set(PERSONAL_VALUES) - {"39 98 12 34"}
     assert find_values_in(b"".join(read_database_files(app).values()))

@@ -14,9 +14,9 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.attachments import attachment
-from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.features.grants.rules import GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import set_clock_date
 from tests.helpers.services.dues_sample import add_member
 from tests.helpers.services.grants import granted
@@ -67,8 +67,8 @@ def test_archives_enclosures_and_the_margins_of_a_text_are_looked_through(app: A
 def test_the_files_of_the_accountant_and_of_a_grant_are_told_and_go_after_ten_years(
     app: Application, her: list[int], clock: FixedClock, tmp_path: Path
 ) -> None:
-    app.accounting.export_archive(tmp_path / "mars.zip", AccountingPeriod(date(2027, 1, 1), date(2027, 3, 31)))
-    app.accounting.export_archive(tmp_path / "juin.zip", AccountingPeriod(date(2027, 4, 1), date(2027, 6, 30)))
+    app.closing.export_archive(tmp_path / "mars.zip", AccountingPeriod(date(2027, 1, 1), date(2027, 3, 31)))
+    app.closing.export_archive(tmp_path / "juin.zip", AccountingPeriod(date(2027, 4, 1), date(2027, 6, 30)))
     (attendance_file := tmp_path / "présents.txt").write_text(GUEST, "utf-8")
     app.service(GrantsService).attach_files(
         granted(app), GrantStepKind.REPORT, GrantDocumentKind.OTHER, [attendance_file]

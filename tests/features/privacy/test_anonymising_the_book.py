@@ -11,8 +11,8 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError
 from secretariat.db.change_journal import journal_change, pack_row_values
-from secretariat.features.finance.commands import ReceiptFile
-from secretariat.features.finance.models import Transaction
+from secretariat.features.ledger.commands import ReceiptFile
+from secretariat.features.ledger.models import Transaction
 from tests.helpers.services.accounting_sample import set_clock_date
 from tests.helpers.services.dues_sample import prepare
 from tests.helpers.services.other_money import add_claim, add_gift
@@ -38,7 +38,7 @@ def test_a_receipt_is_kept_for_ten_years(app: Application, her: int, is_own: boo
     assert any(line.startswith("Justificatifs des opérations comptables (1)") for line in plan.by_law)
     assert not plan.documents
     app.privacy.anonymise([her], with_documents=True)
-    assert app.finance.receipt(transaction_id) == RECEIPT
+    assert app.ledger.receipt(transaction_id) == RECEIPT
 
 
 def test_an_older_receipt_goes_with_its_person(app: Application, her: int, clock: FixedClock) -> None:
@@ -46,7 +46,7 @@ def test_an_older_receipt_goes_with_its_person(app: Application, her: int, clock
     set_clock_date(clock, date(2038, 1, 1))
     app.privacy.anonymise([her])
     with pytest.raises(NotFoundError):
-        app.finance.receipt(transaction_id)
+        app.ledger.receipt(transaction_id)
     assert not find_values_in_tables(app, ("Dratzkow",))
 
 

@@ -20,7 +20,7 @@ from secretariat.features.association.commands import CreateAssociation, SetStat
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.finance.models import Payment
+from secretariat.features.ledger.models import Payment
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.meetings.live_meeting.models import AttendeeMovement

@@ -13,17 +13,17 @@ from hypothesis import strategies as st
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.core.money import EUR
-from secretariat.features.accounting.documents.export_tables import build_accounting_tables
-from secretariat.features.accounting.rows import AccountingDocumentKind
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
+from secretariat.features.closing.documents.export_tables import build_accounting_tables
+from secretariat.features.closing.rows import AccountingDocumentKind
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.events.commands import CreateEvent
 from secretariat.features.events.models import Registration
 from secretariat.features.events.rules import RegistrationState
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.models import LiveMeeting
 from secretariat.features.meetings.models import Attendance, Meeting
@@ -94,7 +94,7 @@ def test_tv_ben_01_a_hundred_hours_of_march_stand_on_both_sides_of_the_annex(app
     text = read(tmp_path / "a.pdf")
     assert "864000 Personnel bénévole 1 202,00 € 875000 Bénévolat 1 202,00 €" in text
     assert "Zeller" not in text
-    table = build_accounting_tables(app.accounting.accounts(AccountingPeriod(date(2026, 1, 1), date(2026, 12, 31))))[
+    table = build_accounting_tables(app.closing.accounts(AccountingPeriod(date(2026, 1, 1), date(2026, 12, 31))))[
         AccountingDocumentKind.HOURS
     ]
     assert table.build_totals_row()[-2:] == (Decimal("1202.00"), Decimal("1202.00"))
@@ -249,7 +249,7 @@ def test_the_annex_values_the_whole_time_of_a_rate_at_once(app: Application, tmp
     text = read(tmp_path / "a.pdf")
     assert "12,31 € 172 h 15 2 120,40 €" in text
     assert "Total 172 h 15 2 120,40 €" in text
-    table = build_accounting_tables(app.accounting.accounts(AccountingPeriod(date(2026, 1, 1), date(2026, 12, 31))))[
+    table = build_accounting_tables(app.closing.accounts(AccountingPeriod(date(2026, 1, 1), date(2026, 12, 31))))[
         AccountingDocumentKind.HOURS
     ]
     assert table.build_totals_row()[-1] == Decimal("2120.40")

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from secretariat.application import Application
-from secretariat.features.accounting.rows import ClosingIssueKind
-from secretariat.features.finance.rules import PaymentMethod
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.closing.rows import ClosingIssueKind
+from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import (
     YEAR,
     pay,
@@ -13,7 +13,7 @@ from tests.helpers.services.accounting_sample import (
 
 
 def lacking(app: Application, span: AccountingPeriod = YEAR) -> dict[ClosingIssueKind, tuple[int, object]]:
-    return {gap.lack: (gap.count, gap.amount or gap.days) for gap in app.accounting.accounts(span).gaps}
+    return {gap.lack: (gap.count, gap.amount or gap.days) for gap in app.closing.accounts(span).gaps}
 
 
 def cheque(app: Application, party_id: int, amount: int) -> int:

@@ -19,7 +19,7 @@ from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.matching_types import BankLineShare, MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Party
 from tests.helpers.services.bank_sample import import_into_account
 

@@ -14,7 +14,7 @@ from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
 from secretariat.features.events.commands.tickets import RecordTicketPayment
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.members.rules import ContactRoleKind
 from secretariat.features.merge.commands import ChangeFirm

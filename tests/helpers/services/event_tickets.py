@@ -9,7 +9,7 @@ from typing import Any
 from secretariat.application import Application
 from secretariat.features.events.commands.tickets import ImportParticipants, RecordTicketPayment
 from secretariat.features.events.rows import RegistrationRow
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from tests.helpers.services.tickets_sample import (
     prepare_workshop,
 )

@@ -8,10 +8,10 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.association.models import Association
-from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.gifts.commands import IssueTaxReceipt, RecordGift, SaveEntitlement
 from secretariat.features.gifts.rules import BeneficiaryQuality
 from secretariat.features.gifts.service import GiftsService
+from secretariat.features.ledger.rules import PaymentMethod
 
 DONOR = "Ombeline Dratzkow"
 ADDRESS: dict[str, Any] = {"street": "4, rue des Lilas", "postcode": "79000", "city": "Niort"}

@@ -7,11 +7,11 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.features.finance.commands import SaveTransaction, SplitDraft
-from secretariat.features.finance.rules import CategoryKey
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrant, SaveGrantInstalment
 from secretariat.features.grants.rows import GrantRow
 from secretariat.features.grants.service import GrantsService
+from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.rules import CategoryKey
 
 NOTIFIED, PAID_ON, TODAY = date(2026, 1, 12), date(2026, 4, 3), date(2027, 6, 1)
 
@@ -39,10 +39,10 @@ def pay(app: Application, id_: int, amount: int | str, **other: Any) -> None:
 
 
 def category_id(app: Application, key: CategoryKey) -> int:
-    return next(category.id for category in app.finance.categories() if category.key is key)
+    return next(category.id for category in app.ledger.categories() if category.key is key)
 
 
 def book(app: Application, amount: int, key: CategoryKey, on: date = PAID_ON, **other: Any) -> int:
     """Record an income, or an expense if the amount is negative, outside any grant."""
     split = SplitDraft(Decimal(amount), category_id=category_id(app, key))
-    return app.finance.save_transaction(SaveTransaction(paid_on=on, splits=(split,), **other))
+    return app.ledger.save_transaction(SaveTransaction(paid_on=on, splits=(split,), **other))

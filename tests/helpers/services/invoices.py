@@ -7,10 +7,10 @@ from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.mailing_kinds import KINDS as DUES_KINDS
 from secretariat.features.dues.rows import DueRow
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.mailing_kinds import KINDS as INVOICE_KINDS
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.composer_hookspecs import LetterTemplate
 
 SIRET = "75143787200029"

@@ -7,18 +7,18 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.features.finance.commands import SaveReceivable, SaveTransaction, SplitDraft
-from secretariat.features.finance.rules import CategoryKey
+from secretariat.features.ledger.commands import SaveReceivable, SaveTransaction, SplitDraft
+from secretariat.features.ledger.rules import CategoryKey
 
 
 def find_category_id(app: Application, key: CategoryKey) -> int:
-    return next(row.id for row in app.finance.categories() if row.key is key)
+    return next(row.id for row in app.ledger.categories() if row.key is key)
 
 
 def add_gift(app: Application, amount: int, on: date | None = None, **values: Any) -> int:
     """Record an income in the gifts category, as the list of transactions does."""
     split = SplitDraft(Decimal(amount), category_id=find_category_id(app, CategoryKey.GIFTS))
-    return app.finance.save_transaction(SaveTransaction(paid_on=on or app.today, splits=(split,), **values))
+    return app.ledger.save_transaction(SaveTransaction(paid_on=on or app.today, splits=(split,), **values))
 
 
 def add_claim(app: Application, party_id: int, on: date | None = None) -> int:
@@ -30,4 +30,4 @@ def add_claim(app: Application, party_id: int, on: date | None = None) -> int:
         description="Billet de train",
         party_id=party_id,
     )
-    return app.finance.save_receivable(command)
+    return app.ledger.save_receivable(command)

@@ -28,5 +28,5 @@ def refund(app: Application, amount: object, on: date = APRIL, **more: Any) -> R
 
 
 def moves(app: Application, account: str) -> list[tuple[date, Decimal]]:
-    accounts = app.accounting.accounts(YEAR)
+    accounts = app.closing.accounts(YEAR)
     return [(entry.on, amount) for entry in accounts.entries if (amount := entry.net_amount(account))]

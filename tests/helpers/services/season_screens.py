@@ -30,7 +30,7 @@ def check_screens_agree(
     assert sum(row.balance for row in members) - shared == owed + earlier
 
     assert read_report_dues(app, season.year) == (asked, received)
-    assert app.finance.report(season.year).owed == owed + earlier
+    assert app.ledger.report(season.year).owed == owed + earlier
 
 
 def read_report_dues(app: Application, year: int) -> tuple[Decimal, Decimal]:

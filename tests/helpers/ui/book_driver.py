@@ -12,8 +12,8 @@ from secretariat import bootstrap
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import Route
 from secretariat.core.workstation_settings import Settings
-from secretariat.features.bookkeeping.ui.transactions_page import TransactionsPage
-from secretariat.features.finance.routes import TransactionsRoute
+from secretariat.features.accounts_tab.ui.transactions_page import TransactionsPage
+from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.club import create_club

@@ -16,22 +16,22 @@ import secretariat.features.meetings.ui.minutes.signing
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
 from secretariat.core.routes import CommitteesRoute, DuesRoute
-from secretariat.features.accounting.routes import AccountingRoute
-from secretariat.features.association.rules import MeetingKind
-from secretariat.features.bookkeeping.transaction_routes import (
+from secretariat.features.accounts_tab.transaction_routes import (
     AccountListRoute,
     FinanceCategoriesRoute,
     NewReceivableRoute,
 )
-from secretariat.features.bookkeeping.ui.accountant_page import AccountingExportView, open_unlock_dialog
-from secretariat.features.bookkeeping.ui.accounts_and_categories import AccountsList, FinanceCategoriesList
-from secretariat.features.bookkeeping.ui.transaction_forms import (
+from secretariat.features.accounts_tab.ui.accountant_page import AccountingExportView, open_unlock_dialog
+from secretariat.features.accounts_tab.ui.accounts_and_categories import AccountsList, FinanceCategoriesList
+from secretariat.features.accounts_tab.ui.transaction_forms import (
     ReceivableForm,
     TransactionForm,
     TransferForm,
     ask_new_category,
 )
+from secretariat.features.association.rules import MeetingKind
 from secretariat.features.charters.ui.forms import build_approach_form, build_signature_form, open_charter_dialog
+from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
 from secretariat.features.dues.routes import HeadcountsRoute, LateDuesRoute, NewCampaignRoute
@@ -52,8 +52,6 @@ from secretariat.features.events.ui.registration_and_ticket_forms import (
     open_ticket_payment_form,
     open_ticket_types_form,
 )
-from secretariat.features.finance.routes import NewTransactionRoute
-from secretariat.features.finance.rules import CategoryKind
 from secretariat.features.grants.ui.forms import (
     open_action_budget_form,
     open_expense_shares_form,
@@ -62,6 +60,8 @@ from secretariat.features.grants.ui.forms import (
     open_grant_step_form,
 )
 from secretariat.features.invoices.ui import build_invoice_form
+from secretariat.features.ledger.routes import NewTransactionRoute
+from secretariat.features.ledger.rules import CategoryKind
 from secretariat.features.mail.routes import FailedDeliveriesRoute
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow
@@ -261,7 +261,7 @@ def an_invoice(window: MainWindow) -> None:
 
 
 def unlocking(window: MainWindow) -> None:
-    accounting = window.context.opened.accounting
+    accounting = window.context.opened.closing
     if accounting.locked_until() != (year := accounting.accounts().years[1]).last_on:
         accounting.lock(year.last_on)
     window.go_to(AccountingRoute())

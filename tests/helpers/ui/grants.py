@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from secretariat.features.finance.rules import CategoryKey
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.ui.view import GrantsView
+from secretariat.features.ledger.rules import CategoryKey
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from tests.helpers.services.grants import book

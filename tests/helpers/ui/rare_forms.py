@@ -13,9 +13,9 @@ from typing import Any
 
 from secretariat.core.questions import answering
 from secretariat.core.routes import DuesRoute
-from secretariat.features.accounting.routes import AccountingRoute
-from secretariat.features.bookkeeping.ui.accountant_page import open_account_numbers_dialog
+from secretariat.features.accounts_tab.ui.accountant_page import open_account_numbers_dialog
 from secretariat.features.charters.ui.forms import build_bulk_signature_form, build_withdrawal_form
+from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import ChangeEnrolment, RecordPayment
 from secretariat.features.dues.routes import NewDepositSlipRoute, PaymentRoute
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
@@ -33,8 +33,6 @@ from secretariat.features.dues.ui.shared.discount_dialog import open_discount_di
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.events.commands.tickets import RecordTicketPayment
 from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_payment_form
-from secretariat.features.finance.rules import PaymentMethod
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
 from secretariat.features.grants.rules import GrantStepKind
 from secretariat.features.grants.service import GrantsService
@@ -46,6 +44,8 @@ from secretariat.features.grants.ui.forms import (
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.ui import build_credit_note_form
+from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.meetings.ui.decisions_view import OutcomeEditor
 from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import open_become_contact_dialog
 from secretariat.features.member_directory.ui.status_and_headcount_dialogs import (

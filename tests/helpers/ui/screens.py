@@ -19,18 +19,18 @@ from secretariat.core.routes import (
     StatutesRoute,
     YearReportRoute,
 )
-from secretariat.features.accounting.routes import AccountingRoute
-from secretariat.features.bank.service import BankService
-from secretariat.features.bookkeeping.transaction_routes import (
+from secretariat.features.accounts_tab.transaction_routes import (
     AccountListRoute,
     FinanceCategoriesRoute,
     ReceivablesRoute,
 )
+from secretariat.features.bank.service import BankService
 from secretariat.features.charters.routes import ChartersRoute
+from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.routes import DuesScalesRoute, HeadcountsRoute, LateDuesRoute, NewDepositSlipRoute
-from secretariat.features.finance.routes import FinancialReportRoute, TransactionsRoute
 from secretariat.features.gifts.routes import GiftsRoute, TaxReceiptsRoute
 from secretariat.features.grants.routes import GrantsRoute
+from secretariat.features.ledger.routes import FinancialReportRoute, TransactionsRoute
 from secretariat.features.mail.routes import MailRoute
 from secretariat.features.meetings.routes import (
     DecisionsRoute,

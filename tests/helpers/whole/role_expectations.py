@@ -10,14 +10,14 @@ AUTOMATIC = BOTH | {Role.READ_ONLY}
 
 # Who, besides « Tout », performs the actions whose ``module:function`` starts so. The longest match wins.
 _PERFORMERS = {
-    "accounting/": TREASURER,
+    "closing/": TREASURER,
     "association/service:": BOTH,
     "association/service:remove_statute": SECRETARY,
     "association/service:set_feature_enabled": NOBODY_ELSE,
     "association/service:set_statute": SECRETARY,
     "association/user_accounts:": NOBODY_ELSE,
     "bank/": TREASURER,
-    "bookkeeping/": TREASURER,
+    "accounts_tab/": TREASURER,
     "charters/": SECRETARY,
     "committees/": SECRETARY,
     "dues/": TREASURER,
@@ -28,7 +28,7 @@ _PERFORMERS = {
     "events/service/ticket_edits_and_payments:keep_overpaid": TREASURER,
     "events/service/ticket_edits_and_payments:record_payment": TREASURER,
     "evoting/": SECRETARY,
-    "finance/": TREASURER,
+    "ledger/": TREASURER,
     "gifts/": TREASURER,
     "grants/": TREASURER,
     "invoices/": TREASURER,
@@ -57,7 +57,7 @@ _PERFORMERS = {
 }
 # These roles may get either answer, since it depends on what else the action touches or since it then only exports.
 _EITHER_WAY = {
-    "accounting/service:export_archive": SECRETARY | {Role.READ_ONLY},
+    "closing/service:export_archive": SECRETARY | {Role.READ_ONLY},
     "dues/service/due_adjustment_and_collection:record_debtor_note": SECRETARY,
     "grants/service:save_dossier": SECRETARY | {Role.READ_ONLY},
     "merge/service:change_firm": TREASURER,

@@ -8,13 +8,13 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.features.accounting.models import BankLayout, BankLine, BankStatement
 from secretariat.features.association.queries import load_year_starting_in
 from secretariat.features.bank.rows import AccountFinding, BankAccountRow, BankLineRow, StatementRow
 from secretariat.features.bank.rules import StatementFinding, find_statement_contradictions, find_statement_gaps
 from secretariat.features.bank.rules.matching_types import BankMovement
-from secretariat.features.finance.models import Account
-from secretariat.features.finance.rules import AccountKind
+from secretariat.features.ledger.bank_models import BankLayout, BankLine, BankStatement
+from secretariat.features.ledger.models import Account
+from secretariat.features.ledger.rules import AccountKind
 
 
 def load_bank_accounts(session: Session, *, with_unused: bool = False) -> tuple[BankAccountRow, ...]:

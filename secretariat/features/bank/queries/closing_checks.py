@@ -8,12 +8,12 @@ from datetime import date, timedelta
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.features.accounting.rows import ClosingIssue, ClosingIssueKind, PeriodAccounts
 from secretariat.features.bank import queries as bank
 from secretariat.features.bank.rules import FindingKind
-from secretariat.features.finance.models import Account, Transaction
-from secretariat.features.finance.rules import AccountKind
-from secretariat.features.finance.rules.periods import DAY, AccountingPeriod
+from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind, PeriodAccounts
+from secretariat.features.ledger.models import Account, Transaction
+from secretariat.features.ledger.rules import AccountKind
+from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 
 _START_TOLERANCE = timedelta(days=7)
 """A bank file starts at its first transaction, so this many earlier days may simply have had none."""

@@ -13,8 +13,6 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import name_key
 from secretariat.db.statement_cache import alias
-from secretariat.features.accounting.bank_matches import iter_id_filters
-from secretariat.features.accounting.models import BankLine, BankMatch
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date
 from secretariat.features.bank.rules.match_finders import MAX_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import (
@@ -41,7 +39,9 @@ from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.bank_matches import iter_id_filters
+from secretariat.features.ledger.bank_models import BankLine, BankMatch
+from secretariat.features.ledger.models import (
     Account,
     DepositSlip,
     FinanceCategory,
@@ -53,11 +53,11 @@ from secretariat.features.finance.models import (
     Split,
     Transaction,
 )
-from secretariat.features.finance.queries.accounts import load_category_rows, load_default_account_id
-from secretariat.features.finance.queries.allocations import load_credits, original_payment_id, select_splits
-from secretariat.features.finance.queries.invoices import is_credited
-from secretariat.features.finance.queries.receivable_balances import BalanceSql
-from secretariat.features.finance.rules import (
+from secretariat.features.ledger.queries.accounts import load_category_rows, load_default_account_id
+from secretariat.features.ledger.queries.allocations import load_credits, original_payment_id, select_splits
+from secretariat.features.ledger.queries.invoices import is_credited
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.rules import (
     LATEST,
     ZERO,
     AccountKind,

@@ -13,7 +13,6 @@ from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
-from secretariat.features.accounting.models import BankLine, BankMatch, BankStatement
 from secretariat.features.association.queries import load_association, load_currency, load_first_unlocked_date
 from secretariat.features.bank.queries import iter_statement_issues, load_bank_accounts, load_bank_statements
 from secretariat.features.bank.queries.matching_context import (
@@ -45,8 +44,9 @@ from secretariat.features.bank.rules.matching_types import (
     build_typed_share,
 )
 from secretariat.features.events.models import Event
-from secretariat.features.finance.models import Account, Receivable, Split, Transaction
-from secretariat.features.finance.rules import (
+from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
+from secretariat.features.ledger.models import Account, Receivable, Split, Transaction
+from secretariat.features.ledger.rules import (
     ZERO,
     AccountKind,
     PaymentReversal,

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from secretariat.core.text_normalization import is_named_in, normalize, sort_name, split_words
 from secretariat.features.bank.rules import COMMON_BANK_WORDS
 from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart, MatchableMember
-from secretariat.features.finance.rules import CategoryKey
+from secretariat.features.ledger.rules import CategoryKey
 
 FULL_NAME_SCORE, TRUNCATED_NAME_SCORE, CONTACT_NAME_SCORE, PARTIAL_NAME_SCORE = 86, 84, 82, 60
 """Scores for a full name, a name truncated by the bank, a contact's name and part of a name."""

@@ -36,7 +36,7 @@ from secretariat.features.bank.rules.matching_types import (
     build_typed_share,
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
-from secretariat.features.finance.rules import ZERO, CategoryKey
+from secretariat.features.ledger.rules import ZERO, CategoryKey
 
 USUAL_GAP_DAYS, MAX_GAP_DAYS = 15, 180
 """Usual and maximum number of days between a payment entered by hand and its bank line."""

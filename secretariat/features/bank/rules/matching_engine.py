@@ -59,7 +59,7 @@ from secretariat.features.bank.rules.matching_types import (
     build_typed_share,
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
-from secretariat.features.finance.rules import AccountKind, CategoryKey
+from secretariat.features.ledger.rules import AccountKind, CategoryKey
 
 _MAX_PROPOSALS, _MAX_CANDIDATES, _MAX_PAST_MATCHES = 5, 3, 12
 _SURE_SCORE, _GOOD_SCORE, _HINT_SCORE, _WEAK_SCORE = 99, 90, 74, 50

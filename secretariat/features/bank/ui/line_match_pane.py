@@ -35,7 +35,7 @@ from secretariat.features.bank.text import (
 )
 from secretariat.features.bank.ui.auto_matches import build_key_hints
 from secretariat.features.bank.ui.statement_line_columns import get_confidence_pill
-from secretariat.features.finance.rules import CategoryKey
+from secretariat.features.ledger.rules import CategoryKey
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui import theme

@@ -18,7 +18,6 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.core.routes import BankLinesRoute, MembersImportRoute, Route
 from secretariat.core.text_normalization import normalize
-from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
@@ -50,6 +49,7 @@ from secretariat.features.bank.ui.statement_and_balance_pane import (
     format_statement_title,
 )
 from secretariat.features.bank.ui.statement_line_columns import CERTAIN_ID, BankListEntry, build_bank_list_entries
+from secretariat.features.closing.routes import AccountingRoute
 from secretariat.formats.table_types import UnreadableFileError
 from secretariat.ui import theme
 from secretariat.ui.actions import act

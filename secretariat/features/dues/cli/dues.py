@@ -29,8 +29,8 @@ from secretariat.features.dues.rules import split_payment
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.text import describe_payment_parts
-from secretariat.features.finance.cli import find_by_name
-from secretariat.features.finance.rules import ZERO, AdjustmentKind, CategoryKey, PaymentMethod
+from secretariat.features.ledger.cli import find_by_name
+from secretariat.features.ledger.rules import ZERO, AdjustmentKind, CategoryKey, PaymentMethod
 from secretariat.features.mail.cli import send_letters
 from secretariat.features.members.cli import find_member_id
 from secretariat.features.members.rules import Channel
@@ -281,7 +281,7 @@ def record_payment(context: CommandContext, arguments: Any) -> None:
         year=year,
         allocation=split_payment(amount, charges, first_ids=first_ids).parts if debtors or arguments.whole else None,
         rest_category=rest_category,
-        account_id=find_by_name(app.finance.accounts(), arguments.account).id if arguments.account else None,
+        account_id=find_by_name(app.ledger.accounts(), arguments.account).id if arguments.account else None,
         keep_credit=arguments.credit,
         is_another=arguments.again,
         deposit_from=parse_date(arguments.bank_from, DateTense.COMING, today) if arguments.bank_from else None,

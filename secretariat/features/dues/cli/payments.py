@@ -23,8 +23,8 @@ from secretariat.features.dues.commands import (
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rules import split_payment
 from secretariat.features.dues.text import describe_payment_parts
-from secretariat.features.finance.cli import find_by_name
-from secretariat.features.finance.rules import ZERO, PaymentReversal
+from secretariat.features.ledger.cli import find_by_name
+from secretariat.features.ledger.rules import ZERO, PaymentReversal
 from secretariat.features.members.cli import find_member_id
 
 if TYPE_CHECKING:
@@ -236,7 +236,7 @@ def create_deposit_slip(context: CommandContext, arguments: Any) -> None:
     waiting = app.dues.undeposited_cheques(on)
     deposit_slip = app.dues.create_deposit_slip(
         [find_payment_by_number(app, number).id for number in arguments.numbers] or waiting.ids,
-        find_by_name(app.finance.accounts(), arguments.account).id if arguments.account else None,
+        find_by_name(app.ledger.accounts(), arguments.account).id if arguments.account else None,
         on,
     )
     if arguments.json:

@@ -15,7 +15,7 @@ from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rules.headcount_corrections import get_headcount_date
 from secretariat.features.dues.text import format_payment_method
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.pdf.letter_content import LetterTable, PaymentInstructions, ReplyCoupon
 
 _MAX_REFERENCE_LENGTH = 140

@@ -41,7 +41,7 @@ from secretariat.features.dues.text.letter_template_types import (
     PAYMENT_INSTRUCTIONS,
     PAYMENTS,
 )
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_engine import Placeholder

@@ -19,5 +19,5 @@ from secretariat.features.dues.queries.payments_and_credits import (
     load_payment_rows,
 )
 from secretariat.features.dues.queries.scales import load_scale_detail, load_scale_rows
-from secretariat.features.finance.queries.invoices import load_invoice_rows
+from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.members.queries.addressees import load_payer_rows

@@ -10,15 +10,15 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.dues.models import Campaign, Due, Instalment
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.models import (
     Split,
 )
-from secretariat.features.finance.queries.allocations import (
+from secretariat.features.ledger.queries.allocations import (
     original_payment_id,
     select_splits,
 )
-from secretariat.features.finance.queries.receivable_balances import BalanceSql
-from secretariat.features.finance.rules import LATEST
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.rules import LATEST
 
 
 def is_due_active(on: date = LATEST) -> ColumnElement[bool]:

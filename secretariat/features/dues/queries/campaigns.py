@@ -17,7 +17,7 @@ from secretariat.features.dues.queries.enrolments import is_not_enrolled
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rows import CampaignDetail, CampaignFigures, CampaignRow, DueRow, DuesTotal
 from secretariat.features.dues.rules import DuesOrigin, DuesStatus
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules import State
 

@@ -28,13 +28,13 @@ from secretariat.features.dues.rules.reminder_schedule import (
     ReminderLevel,
     list_reminder_dates,
 )
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.models import (
     Payment,
 )
-from secretariat.features.finance.queries.allocations import (
+from secretariat.features.ledger.queries.allocations import (
     load_credits,
 )
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.mail.queries import load_bounced_addresses
 from secretariat.features.members.models import Membership
 from secretariat.features.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS

@@ -24,7 +24,7 @@ from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow
 from secretariat.features.dues.rules.headcount_corrections import DueBasis, HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, group_lines_by_category
-from secretariat.features.finance.rules import ZERO, AdjustmentKind
+from secretariat.features.ledger.rules import ZERO, AdjustmentKind
 from secretariat.features.members.models import Headcount, Membership, Party
 from secretariat.features.members.rules import ENDED
 

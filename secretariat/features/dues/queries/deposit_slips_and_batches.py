@@ -25,19 +25,19 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
     PaymentShare,
     UndepositedCheques,
 )
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.models import (
     DepositSlip,
     Payment,
     Receivable,
     Split,
 )
-from secretariat.features.finance.queries.allocations import (
+from secretariat.features.ledger.queries.allocations import (
     is_of_payments,
     load_allocations,
     select_splits,
 )
-from secretariat.features.finance.queries.receivable_balances import BalanceSql
-from secretariat.features.finance.rules import (
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.rules import (
     LATEST,
     ZERO,
     PaymentMethod,

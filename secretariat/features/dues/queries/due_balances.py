@@ -25,21 +25,21 @@ from secretariat.features.dues.rules.expected_payments import (
 )
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
 from secretariat.features.dues.rules.scale_brackets import format_bracket
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.models import (
     Invoice,
     ReceivableAdjustment,
     Split,
     Transaction,
 )
-from secretariat.features.finance.queries.allocations import (
+from secretariat.features.ledger.queries.allocations import (
     is_booked,
     is_held,
     is_of_payments,
     original_payment_id,
     select_splits,
 )
-from secretariat.features.finance.queries.invoices import is_credited
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.queries.invoices import is_credited
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.rules import ENDED

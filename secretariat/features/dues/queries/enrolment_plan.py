@@ -24,7 +24,7 @@ from secretariat.features.dues.rows import UncallableMember
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue, SeasonTerms
 from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.models import HouseholdMember, Membership, Party
 from secretariat.features.members.queries.dues_options import load_discounts, load_member_activity_ids
 from secretariat.features.members.rules import State

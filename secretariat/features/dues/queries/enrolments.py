@@ -13,10 +13,10 @@ from secretariat.features.dues.models import Campaign, Due, Enrolment, Enrolment
 from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.reminder_schedule import CALL
-from secretariat.features.finance.models import Invoice, Payment, ReceivableAdjustment, Split, Transaction
-from secretariat.features.finance.queries.allocations import original_payment_id, select_splits
-from secretariat.features.finance.queries.invoices import is_credited
-from secretariat.features.finance.rules import ZERO, AdjustmentKind, PaymentReversal, TransactionKind
+from secretariat.features.ledger.models import Invoice, Payment, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
+from secretariat.features.ledger.queries.invoices import is_credited
+from secretariat.features.ledger.rules import ZERO, AdjustmentKind, PaymentReversal, TransactionKind
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.members.models import Headcount, HouseholdMember, Membership, Party

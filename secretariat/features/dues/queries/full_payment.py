@@ -13,8 +13,8 @@ from secretariat.features.dues.queries.rates import load_season
 from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, FullPaymentChoices, FullPaymentPlan
 from secretariat.features.dues.rules import Charge, apply_allocations
 from secretariat.features.dues.rules.payment_season import PaymentSeason
-from secretariat.features.finance.queries.allocations import load_held_amounts
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.queries.allocations import load_held_amounts
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.models import Party
 
 

@@ -40,7 +40,7 @@ from secretariat.features.dues.rules.reminder_schedule import (
     PastReminder,
     ReminderSchedule,
 )
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.models import (
     Invoice,
     Payment,
     Receivable,
@@ -48,14 +48,14 @@ from secretariat.features.finance.models import (
     Split,
     Transaction,
 )
-from secretariat.features.finance.queries.allocations import (
+from secretariat.features.ledger.queries.allocations import (
     is_booked,
     is_of_payments,
     load_allocations,
     select_splits,
 )
-from secretariat.features.finance.queries.invoices import is_credited
-from secretariat.features.finance.rules import (
+from secretariat.features.ledger.queries.invoices import is_credited
+from secretariat.features.ledger.rules import (
     PaymentReversal,
     TransactionKind,
 )

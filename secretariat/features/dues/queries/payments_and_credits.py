@@ -39,7 +39,7 @@ from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices
 from secretariat.features.dues.rules import Charge, apply_allocations
 from secretariat.features.dues.rules.expected_payments import compute_expected_amounts
 from secretariat.features.dues.rules.payment_season import PaymentSeason
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.models import (
     Account,
     DepositSlip,
     FinanceCategory,
@@ -50,8 +50,8 @@ from secretariat.features.finance.models import (
     Split,
     Transaction,
 )
-from secretariat.features.finance.queries.accounts import load_category_rows
-from secretariat.features.finance.queries.allocations import (
+from secretariat.features.ledger.queries.accounts import load_category_rows
+from secretariat.features.ledger.queries.allocations import (
     is_booked,
     is_of_payments,
     load_allocations,
@@ -60,7 +60,7 @@ from secretariat.features.finance.queries.allocations import (
     original_payment_id,
     select_splits,
 )
-from secretariat.features.finance.rules import LATEST, ZERO, CategoryKey, CategoryKind, ReceivableKind, TransactionKind
+from secretariat.features.ledger.rules import LATEST, ZERO, CategoryKey, CategoryKind, ReceivableKind, TransactionKind
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.households import load_housemates
 

@@ -15,7 +15,7 @@ from secretariat.features.dues.rows.scales_and_headcounts import CategoryChoice,
 from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.models import (
     Receivable,
     Transaction,
 )

@@ -36,11 +36,11 @@ from secretariat.features.dues.rows import DueRow, DuesTotal
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue, SeasonTerms
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow, SeasonTotals, SeasonTotalsCalculator
 from secretariat.features.dues.rules.season_change import is_ending
-from secretariat.features.finance.models import Payment
-from secretariat.features.finance.queries.allocations import (
+from secretariat.features.ledger.models import Payment
+from secretariat.features.ledger.queries.allocations import (
     load_credits,
 )
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.dues_options import load_activity_names

@@ -28,8 +28,8 @@ from secretariat.features.dues.rules import MIN_PAYMENT_TERM, DuesOrigin, Prorat
 from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
 from secretariat.features.dues.rules.reductions import ReductionCriteria, compute_group_ranks, find_best_reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_scale_line, group_lines_by_category
-from secretariat.features.finance.queries.allocations import load_credits
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.queries.allocations import load_credits
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.rules import PartyKind, State
 

@@ -19,7 +19,7 @@ from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.features.finance.rules import ZERO, AdjustmentKind, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules import ZERO, AdjustmentKind, PaymentMethod, PaymentReversal
 from secretariat.features.members.rows import MemberAddressee
 
 

@@ -18,7 +18,7 @@ from secretariat.features.dues.rules.reminder_schedule import (
     find_reminder_hold,
     list_reminder_dates,
 )
-from secretariat.features.finance.rules import ZERO, PaymentMethod
+from secretariat.features.ledger.rules import ZERO, PaymentMethod
 from secretariat.features.members.rows import MemberAddressee
 
 

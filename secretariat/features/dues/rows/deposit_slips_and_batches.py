@@ -10,8 +10,8 @@ from decimal import Decimal
 from secretariat.core.text_normalization import name_key
 from secretariat.features.dues.rows import PaymentPart
 from secretariat.features.dues.rules import Charge
-from secretariat.features.finance.rows import FinanceCategoryRow
-from secretariat.features.finance.rules import ZERO, AccountKind, PaymentMethod
+from secretariat.features.ledger.rows import FinanceCategoryRow
+from secretariat.features.ledger.rules import ZERO, AccountKind, PaymentMethod
 
 PayerKey = int | str
 """A party id, or the ``name_key`` of somebody who is not in the directory."""

@@ -9,7 +9,7 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.features.dues.rows import CampaignPreview, DuesTotal, UncallableMember
 from secretariat.features.dues.rules import Charge, DuesOrigin, Prorata
 from secretariat.features.dues.rules.pricing import Enrollee
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -13,7 +13,7 @@ from secretariat.features.association.rules import MembershipPeriod, MembershipY
 from secretariat.features.dues.rows import CampaignRow, DuesTotal, ScaleRow
 from secretariat.features.dues.rules.headcount_corrections import BULK_CORRECTABLE, DueBasis, HeadcountOutcome
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_scale_line
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,7 +11,7 @@ from decimal import Decimal
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, round_half_up
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 
 MIN_PAYMENT_TERM = timedelta(days=30)
 """Minimum time allowed to pay a call for dues."""

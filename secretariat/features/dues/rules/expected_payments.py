@@ -11,7 +11,7 @@ from decimal import ROUND_DOWN, Decimal
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.money import Currency
 from secretariat.features.dues.rules import Charge, DuesOrigin
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,7 +11,7 @@ from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.money import Currency
 from secretariat.features.dues.rules import Prorata, compute_vat
 from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 
 REQUEST, CORRECTION = "headcount_request", "dues_correction"
 """Template names, also used as mailing kinds."""

@@ -10,7 +10,7 @@ from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.money import Currency, round_half_up
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.reductions import apply_discount
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.rules.discounts import Discount
 
 

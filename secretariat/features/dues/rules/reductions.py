@@ -11,7 +11,7 @@ from decimal import Decimal
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_percent
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 
 
 class ReductionKind(enum.StrEnum):

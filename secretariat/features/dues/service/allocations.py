@@ -8,9 +8,9 @@ from decimal import Decimal
 
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Due
-from secretariat.features.finance.models import Split
-from secretariat.features.finance.mutations import reallocate
-from secretariat.features.finance.queries.allocations import PaymentCredit, is_booked, load_allocations, load_credits
+from secretariat.features.ledger.models import Split
+from secretariat.features.ledger.mutations import reallocate
+from secretariat.features.ledger.queries.allocations import PaymentCredit, is_booked, load_allocations, load_credits
 
 
 def apply_credit(unit: WriteUnit, credits: Sequence[PaymentCredit], due_id: int, limit: Decimal, on: date) -> None:

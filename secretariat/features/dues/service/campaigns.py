@@ -31,7 +31,7 @@ from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMI
 from secretariat.features.dues.rules.season_change import is_ending
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolling import enrol
-from secretariat.features.finance.rules import LATEST
+from secretariat.features.ledger.rules import LATEST
 from secretariat.features.mail.models import Mailing, Message
 
 

@@ -35,8 +35,8 @@ from secretariat.features.dues.rules.headcount_corrections import INDIVIDUALLY_C
 from secretariat.features.dues.service.allocations import cover_increase_with_credit, keep_as_credit
 from secretariat.features.dues.service.campaigns import YearClosedError
 from secretariat.features.dues.text import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED, format_signed_money
-from secretariat.features.finance.models import ReceivableAdjustment
-from secretariat.features.finance.rules import LATEST, ZERO, AdjustmentKind
+from secretariat.features.ledger.models import ReceivableAdjustment
+from secretariat.features.ledger.rules import LATEST, ZERO, AdjustmentKind
 from secretariat.features.members.models import Headcount, Party
 from secretariat.features.members.mutations.edit_member import set_headcount
 

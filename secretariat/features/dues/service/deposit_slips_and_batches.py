@@ -38,8 +38,8 @@ from secretariat.features.dues.service.payments import (
     check_payment_editable,
     get_payer_name,
 )
-from secretariat.features.finance.commands import SplitDraft
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.models import (
     Account,
     DepositSlip,
     Payment,
@@ -47,7 +47,7 @@ from secretariat.features.finance.models import (
     Reversal,
     Transaction,
 )
-from secretariat.features.finance.mutations import (
+from secretariat.features.ledger.mutations import (
     add_transaction,
     allocate_anew,
     delete_reallocations,
@@ -55,20 +55,20 @@ from secretariat.features.finance.mutations import (
     reverse_payment,
     set_booking_date,
 )
-from secretariat.features.finance.queries.accounts import load_default_account_id
-from secretariat.features.finance.queries.allocations import (
+from secretariat.features.ledger.queries.accounts import load_default_account_id
+from secretariat.features.ledger.queries.allocations import (
     check_not_refunded,
     is_held,
     is_of_payments,
     load_allocations,
 )
-from secretariat.features.finance.rules import (
+from secretariat.features.ledger.rules import (
     ZERO,
     AccountKind,
     PaymentMethod,
     PaymentReversal,
 )
-from secretariat.features.finance.rules.periods import DAY
+from secretariat.features.ledger.rules.periods import DAY
 from secretariat.pdf.atomic_file_output import Target
 
 DEPOSIT_SLIP_COUNTER = "dues.undo_slip"

@@ -36,21 +36,21 @@ from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import DebtsDetail
 from secretariat.features.dues.rules import DuesStatusResult, compute_vat
 from secretariat.features.dues.service.allocations import cover_increase_with_credit, keep_as_credit
-from secretariat.features.finance.invoicing import check_not_invoiced, credit_active_invoice, issue_credit_note
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice, issue_credit_note
+from secretariat.features.ledger.models import (
     Invoice,
     Receivable,
     ReceivableAdjustment,
     Split,
 )
-from secretariat.features.finance.mutations import (
+from secretariat.features.ledger.mutations import (
     reallocate,
 )
-from secretariat.features.finance.queries import receivable_balances
-from secretariat.features.finance.queries.allocations import (
+from secretariat.features.ledger.queries import receivable_balances
+from secretariat.features.ledger.queries.allocations import (
     load_allocations,
 )
-from secretariat.features.finance.rules import (
+from secretariat.features.ledger.rules import (
     LATEST,
     ZERO,
     AdjustmentKind,

@@ -22,13 +22,13 @@ from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.headcount_corrections import compute_tax_change
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.service.allocations import apply_credit
-from secretariat.features.finance.invoicing import credit_active_invoice
-from secretariat.features.finance.models import Invoice, ReceivableAdjustment, Split
-from secretariat.features.finance.mutations import reallocate, reassign_to_party
-from secretariat.features.finance.queries.accounts import load_category_id
-from secretariat.features.finance.queries.allocations import load_allocations, load_credits, load_held_amounts
-from secretariat.features.finance.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.finance.rules import ZERO, AdjustmentKind, CategoryKey, ReceivableKind
+from secretariat.features.ledger.invoicing import credit_active_invoice
+from secretariat.features.ledger.models import Invoice, ReceivableAdjustment, Split
+from secretariat.features.ledger.mutations import reallocate, reassign_to_party
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.queries.allocations import load_allocations, load_credits, load_held_amounts
+from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.rules import ZERO, AdjustmentKind, CategoryKey, ReceivableKind
 
 _CHUNK_SIZE = 5_000
 

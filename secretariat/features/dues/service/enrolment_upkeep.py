@@ -14,8 +14,8 @@ from secretariat.features.dues.rules.pricing import put_holder_first
 from secretariat.features.dues.service.due_adjustment_and_collection import merge_dues
 from secretariat.features.dues.service.due_changes import can_delete_due, delete_enrolment, set_holder, withdraw_due
 from secretariat.features.dues.service.repricing import Repricing, keep_protected
-from secretariat.features.finance.models import Invoice, ReceivableAdjustment, Split
-from secretariat.features.finance.queries.allocations import original_payment_id
+from secretariat.features.ledger.models import Invoice, ReceivableAdjustment, Split
+from secretariat.features.ledger.queries.allocations import original_payment_id
 from secretariat.features.members.models import Category
 
 

@@ -66,19 +66,19 @@ from secretariat.features.dues.text.letter_template_types import (
     RECEIPT,
     RENEWAL,
 )
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.models import (
     Payment,
     Receivable,
     ReceivableAdjustment,
     Split,
 )
-from secretariat.features.finance.queries.allocations import (
+from secretariat.features.ledger.queries.allocations import (
     is_booked,
     load_allocations,
     load_credits,
     load_held_amounts,
 )
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.mail.rows import Addressee, MessageRow, build_addressee, find_already_sent_reason

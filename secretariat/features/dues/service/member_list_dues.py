@@ -17,7 +17,7 @@ from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.listed_amounts import PriceFunction, fit_to_amount, remove_discounts
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.service.due_changes import compute_new_total
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.hookspecs import ListedMember, NewPrices
 from secretariat.features.members.importing.apply_import import build_category_finder
 from secretariat.features.members.importing.rows import RateAnswer

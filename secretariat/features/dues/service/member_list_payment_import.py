@@ -53,17 +53,17 @@ from secretariat.features.dues.service.rates import load_season_to_price, retire
 from secretariat.features.dues.service.record_following import follow_record_changes
 from secretariat.features.dues.service.repricing import keep_protected
 from secretariat.features.dues.text import format_payment_method
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.models import (
     Payment,
     Split,
     Transaction,
 )
-from secretariat.features.finance.queries.allocations import (
+from secretariat.features.ledger.queries.allocations import (
     load_credits,
     original_payment_id,
     select_splits,
 )
-from secretariat.features.finance.rules import ZERO, TransactionKind
+from secretariat.features.ledger.rules import ZERO, TransactionKind
 from secretariat.features.members.hookspecs import LinePaymentsPreview, ListedDuesSource, ListedMember, NewPrices
 from secretariat.features.members.importing.imported_value_hashes import hash_imported_value
 from secretariat.features.members.importing.rows import (

@@ -50,8 +50,8 @@ from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolment_upkeep import end_enrolments
 from secretariat.features.dues.service.enrolments import label_enrolments
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
-from secretariat.features.finance.commands import SplitDraft
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.models import (
     Account,
     Credit,
     DepositSlip,
@@ -62,7 +62,7 @@ from secretariat.features.finance.models import (
     Split,
     Transaction,
 )
-from secretariat.features.finance.mutations import (
+from secretariat.features.ledger.mutations import (
     add_transaction,
     allocate_anew,
     build_credit_values,
@@ -72,8 +72,8 @@ from secretariat.features.finance.mutations import (
     save_payment,
     take_payment_number,
 )
-from secretariat.features.finance.queries.accounts import load_account_id_for, load_category_id, load_default_account_id
-from secretariat.features.finance.queries.allocations import (
+from secretariat.features.ledger.queries.accounts import load_account_id_for, load_category_id, load_default_account_id
+from secretariat.features.ledger.queries.allocations import (
     Allocation,
     check_not_refunded,
     is_held,
@@ -83,7 +83,7 @@ from secretariat.features.finance.queries.allocations import (
     load_held_amounts,
     select_splits,
 )
-from secretariat.features.finance.rules import (
+from secretariat.features.ledger.rules import (
     LATEST,
     ZERO,
     AccountKind,

@@ -9,11 +9,11 @@ from secretariat.features.association.queries import add_switch_hint, load_curre
 from secretariat.features.dues.commands import RefundCredit
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipActions
 from secretariat.features.dues.service.payments import PaymentNotEditableError, get_payer_name
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.models import (
     Payment,
     Refund,
 )
-from secretariat.features.finance.mutations import (
+from secretariat.features.ledger.mutations import (
     delete_transaction,
     refund_credit,
 )

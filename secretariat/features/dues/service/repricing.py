@@ -33,7 +33,7 @@ from secretariat.features.dues.service.due_changes import (
     withdraw_due,
 )
 from secretariat.features.dues.service.enrolling import build_enrolment_values
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.models import HouseholdMember
 
 _MAX_LISTED_CHANGES = 8

@@ -17,7 +17,7 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.features.dues.rows import DueRow, PaymentPart, PaymentRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import HeldCheque, PaymentBatchLine
-from secretariat.features.finance.rules import PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules import PaymentMethod, PaymentReversal
 from secretariat.features.members.rows import MemberAddressee
 
 PAYMENT_METHOD_LABELS = {

@@ -51,7 +51,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DuesView
 from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.mail.routes import MailRoute
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.mail.ui.shared.delivery_status_text import format_delivery_status

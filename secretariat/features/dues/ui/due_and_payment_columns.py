@@ -19,7 +19,7 @@ from secretariat.features.dues.text import (
     format_debt_names,
     format_payment_reversal,
 )
-from secretariat.features.finance.rules import PaymentReversal
+from secretariat.features.ledger.rules import PaymentReversal
 from secretariat.ui.widgets.table_column import TableColumn
 
 

@@ -32,7 +32,7 @@ from secretariat.features.dues.rules.expected_payments import build_monthly_inst
 from secretariat.features.dues.text import format_payment_reversal
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
-from secretariat.features.finance.rules import ZERO, PaymentReversal
+from secretariat.features.ledger.rules import ZERO, PaymentReversal
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.actions import act, submit_form_command

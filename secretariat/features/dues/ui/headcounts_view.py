@@ -34,7 +34,7 @@ from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.text import format_signed_money
 from secretariat.features.dues.text.income_forecast import format_members_count
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.ui.shared.code_and_picker_fields import build_headcount_edit
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.actions import act

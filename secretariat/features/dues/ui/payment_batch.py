@@ -40,7 +40,7 @@ from secretariat.features.dues.ui.payment_batch_summary import (
     number_batch_lines,
     sum_batch_lines,
 )
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.members.rows import PayerRow
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

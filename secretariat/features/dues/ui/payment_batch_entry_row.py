@@ -33,8 +33,8 @@ from secretariat.features.dues.ui.payment_entry_panel import (
     PaymentMethodSelector,
     is_likely_typo,
 )
-from secretariat.features.finance.rules import ZERO, CategoryKey, CategoryKind, PaymentMethod
-from secretariat.features.finance.ui.shared.pickers import CategoryComboBox
+from secretariat.features.ledger.rules import ZERO, CategoryKey, CategoryKind, PaymentMethod
+from secretariat.features.ledger.ui.shared.pickers import CategoryComboBox
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import (

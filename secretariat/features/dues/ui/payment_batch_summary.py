@@ -27,7 +27,7 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
 from secretariat.features.dues.rules.expected_payments import ControlTotalStatus, compare_control_total
 from secretariat.features.dues.text import describe_payment_parts, format_held_cheque
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import BarPart, PillSpec
 from secretariat.ui.icons import set_icon

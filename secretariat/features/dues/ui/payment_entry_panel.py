@@ -25,7 +25,7 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentDest
 from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices
 from secretariat.features.dues.rules import PaymentSplit, apply_allocations, split_payment
 from secretariat.features.dues.service.payments import build_balance_changed_error
-from secretariat.features.finance.rules import ZERO, CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules import ZERO, CategoryKey, PaymentMethod
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.actions import act, confirm_duplicate_payment, submit_form_command
 from secretariat.ui.background_jobs import Job

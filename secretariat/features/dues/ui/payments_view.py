@@ -37,7 +37,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_refund_form,
     get_single_row,
 )
-from secretariat.features.finance.rules import ZERO, PaymentMethod
+from secretariat.features.ledger.rules import ZERO, PaymentMethod
 from secretariat.features.members.rows import PayerRow
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext

@@ -60,7 +60,7 @@ from secretariat.features.dues.ui.shared.discount_dialog import open_discount_di
 from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView
 from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.commands import BulkChange
 from secretariat.features.members.rules import State
 from secretariat.ui.actions import act

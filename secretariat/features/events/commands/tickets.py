@@ -15,7 +15,7 @@ from secretariat.core.text_normalization import collapse_spaces, name_key
 from secretariat.features.events.rules.participant_import.fields import ParticipantColumn
 from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportAnswers
 from secretariat.features.events.rules.tickets import TicketType
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.formats.table_types import ParsedTable
 from secretariat.importing.values import ValueAnswers
 

@@ -51,7 +51,7 @@ from secretariat.features.events.rules.tickets import (
     ZERO,
     ParticipantPriceCategory,
 )
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.former_identities import load_former_identities

@@ -25,7 +25,7 @@ from secretariat.features.events.rules.tickets import (
     TicketPaymentEntry,
     TicketType,
 )
-from secretariat.features.finance.models import (
+from secretariat.features.ledger.models import (
     Account,
     FinanceCategory,
     Receivable,
@@ -33,9 +33,9 @@ from secretariat.features.finance.models import (
     TicketReceivable,
     Transaction,
 )
-from secretariat.features.finance.queries.allocations import is_booked, original_payment_id, select_splits
-from secretariat.features.finance.queries.receivable_balances import BalanceSql
-from secretariat.features.finance.rules import LATEST, AccountKind, CategoryKind
+from secretariat.features.ledger.queries.allocations import is_booked, original_payment_id, select_splits
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.rules import LATEST, AccountKind, CategoryKind
 from secretariat.features.members.models import Membership
 from secretariat.features.members.rules import State
 

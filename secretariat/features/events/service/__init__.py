@@ -64,8 +64,8 @@ from secretariat.features.events.rules import (
 )
 from secretariat.features.events.service.registration_and_check_in import RegistrationActions, promote_waiting
 from secretariat.features.events.ticket_ledger import TicketLedger, TicketMoney
-from secretariat.features.finance.models import Receivable, Split
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.models import Receivable, Split
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 
 

@@ -59,7 +59,7 @@ from secretariat.features.events.service.registration_and_check_in import (
     promote_waiting,
 )
 from secretariat.features.events.ticket_ledger import TicketLedger, TicketMoney
-from secretariat.features.finance.models import Transaction
+from secretariat.features.ledger.models import Transaction
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_contact_values, build_person_values

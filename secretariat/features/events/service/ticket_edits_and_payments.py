@@ -45,16 +45,16 @@ from secretariat.features.events.service.registration_and_check_in import (
     lock_event,
 )
 from secretariat.features.events.ticket_ledger import TicketLedger
-from secretariat.features.finance.commands import SplitDraft
-from secretariat.features.finance.models import Payment, TicketReceivable, Transaction
-from secretariat.features.finance.mutations import (
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.models import Payment, TicketReceivable, Transaction
+from secretariat.features.ledger.mutations import (
     add_transaction,
     delete_transaction,
     reverse_payment,
     save_payment,
     take_payment_number,
 )
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations.edit_member import record_rename, update_party_names
 from secretariat.features.members.rules.name_parsing import split_full_name

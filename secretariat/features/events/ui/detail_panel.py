@@ -16,7 +16,7 @@ from secretariat.features.events.rules import EventKind, EventState, EventStatus
 from secretariat.features.events.ui.checkin_panel import EventCheckInPanel
 from secretariat.features.events.ui.participant_actions import PARTICIPANT_FILE_SUFFIXES, open_event_transactions
 from secretariat.features.events.ui.shared import event_text
-from secretariat.features.finance.rules import CategoryKind
+from secretariat.features.ledger.rules import CategoryKind
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.badge_and_gauge_painting import BarPart
@@ -212,7 +212,7 @@ class EventPanel(SidePanel):
         price = event_text.format_prices(detail)
         self._price.setText(price)
         self._price_row.setVisible(bool(price))
-        self._book_row.setVisible(bool(price) and "bookkeeping" in self._context.features)
+        self._book_row.setVisible(bool(price) and "accounts_tab" in self._context.features)
         self._show_counts(event)
         people = [row for row in detail.registrations if row.state is not RegistrationState.CANCELLED]
         self.write.setEnabled(bool(people) or event.status is EventStatus.OPEN)  # an open event has its invitation

@@ -24,9 +24,9 @@ from secretariat.features.events.rules.tickets import (
 )
 from secretariat.features.events.ui.event_and_participant_columns import sort_participants
 from secretariat.features.events.ui.shared import event_text
-from secretariat.features.finance.routes import InvoiceReceivablesRoute, NewTransactionRoute, TransactionsRoute
-from secretariat.features.finance.rows import TransactionFilter
-from secretariat.features.finance.rules import CategoryKind
+from secretariat.features.ledger.routes import InvoiceReceivablesRoute, NewTransactionRoute, TransactionsRoute
+from secretariat.features.ledger.rows import TransactionFilter
+from secretariat.features.ledger.rules import CategoryKind
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList
@@ -151,7 +151,7 @@ class ParticipantActions(QObject):
 
     def iter_money_actions(self, detail: EventDetail) -> Iterator[ParticipantMenuEntry]:
         """Yield the entries of an event's menu that concern its income and expenses."""
-        if "bookkeeping" in self._context.features:
+        if "accounts_tab" in self._context.features:
             open_book = partial(open_event_transactions, self._context, detail)
             yield _("See the income and expenses"), "list", open_book
             yield (

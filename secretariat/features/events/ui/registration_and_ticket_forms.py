@@ -31,7 +31,7 @@ from secretariat.features.events.rules.tickets import (
     is_affirmative_answer,
     list_form_questions,
 )
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit

@@ -13,8 +13,6 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.money import EUR, get_currency
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
-from secretariat.features.finance.rows import AccountRow
-from secretariat.features.finance.rules import ZERO, AccountKind, PaymentMethod
 from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, RecordGift, SaveEntitlement
 from secretariat.features.gifts.rows import (
     DonorRow,
@@ -26,6 +24,8 @@ from secretariat.features.gifts.rows import (
     list_pending_in,
 )
 from secretariat.features.gifts.rules import BeneficiaryQuality
+from secretariat.features.ledger.rows import AccountRow
+from secretariat.features.ledger.rules import ZERO, AccountKind, PaymentMethod
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.context import UiContext

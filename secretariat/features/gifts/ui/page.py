@@ -15,9 +15,6 @@ from secretariat.core.locale_formatting import format_money, format_short_date, 
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
-from secretariat.features.finance.routes import TransactionsRoute
-from secretariat.features.finance.rows import AccountRow, TransactionFilter
-from secretariat.features.finance.rules import ZERO
 from secretariat.features.gifts.commands import RecordGift
 from secretariat.features.gifts.documents import format_gift_dates
 from secretariat.features.gifts.routes import GiftsRoute, NewGiftRoute, SendTaxReceiptsRoute, TaxReceiptsRoute
@@ -26,6 +23,9 @@ from secretariat.features.gifts.rules import NOT_IN_NEW_CALEDONIA, ReceiptNeed
 from secretariat.features.gifts.service import GiftsService
 from secretariat.features.gifts.summaries import format_declaration, format_declaration_deadline, format_receipt_state
 from secretariat.features.gifts.ui import forms
+from secretariat.features.ledger.routes import TransactionsRoute
+from secretariat.features.ledger.rows import AccountRow, TransactionFilter
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.rows import PayerRow
 from secretariat.ui.actions import act
 from secretariat.ui.badge_and_gauge_painting import PillSpec
@@ -163,7 +163,7 @@ class GiftList(_BookList[GiftRow]):
     def delete(self, app: Application, row: GiftRow) -> None:
         if not row.is_plain:
             raise UserError(N_("This gift is part of another transaction. Open the transaction to change it."))
-        app.finance.delete_transactions((row.id,))
+        app.ledger.delete_transactions((row.id,))
 
 
 def _format_donor(row: GiftRow) -> str:
@@ -278,7 +278,7 @@ class GiftsPage(ListGroupPage):
 
     def _load(self, year: int | None) -> None:
         self.live.set_query(
-            lambda app: (app.service(GiftsService).book(year), app.members.picker_rows(), app.finance.accounts()),
+            lambda app: (app.service(GiftsService).book(year), app.members.picker_rows(), app.ledger.accounts()),
             lambda loaded: self._show_book(*loaded),
         )
 

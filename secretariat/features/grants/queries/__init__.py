@@ -17,7 +17,6 @@ from secretariat.core.money import Currency, get_currency, round_half_up
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.queries import load_association, load_first_unlocked_date
 from secretariat.features.association.rules import ASSEMBLIES, MembershipPeriod, compute_membership_period
-from secretariat.features.finance.queries.accounts import load_account_rows, load_category_rows
 from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants.models import ActionBudget, ExpenseShare, Funder, Grant, GrantFile, GrantStep
 from secretariat.features.grants.queries import book
@@ -42,6 +41,7 @@ from secretariat.features.grants.rules import (
     GrantStatus,
     GrantStepKind,
 )
+from secretariat.features.ledger.queries.accounts import load_account_rows, load_category_rows
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, parse_report_year

@@ -17,20 +17,6 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.money import round_half_up
 from secretariat.db.column_types import Cents
 from secretariat.features.association.queries import load_year_starting_in
-from secretariat.features.finance.models import (
-    FinanceCategory,
-    GrantReceivable,
-    MemoTransaction,
-    Receivable,
-    ReceivableAdjustment,
-    Split,
-    Transaction,
-)
-from secretariat.features.finance.queries.accounts import load_category_id
-from secretariat.features.finance.queries.allocations import is_booked, select_splits
-from secretariat.features.finance.queries.transactions import load_transaction_rows
-from secretariat.features.finance.rows import TransactionFilter, TransactionRow
-from secretariat.features.finance.rules import CategoryKey, CategoryKind, TransactionKind
 from secretariat.features.grants.models import ActionBudget, ExpenseShare
 from secretariat.features.grants.rows import (
     ExpenseShareRow,
@@ -40,6 +26,20 @@ from secretariat.features.grants.rows import (
     GrantStatementLine,
 )
 from secretariat.features.grants.rules import ZERO, compute_overclaimed_amount, split_expense
+from secretariat.features.ledger.models import (
+    FinanceCategory,
+    GrantReceivable,
+    MemoTransaction,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+)
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.queries.allocations import is_booked, select_splits
+from secretariat.features.ledger.queries.transactions import load_transaction_rows
+from secretariat.features.ledger.rows import TransactionFilter, TransactionRow
+from secretariat.features.ledger.rules import CategoryKey, CategoryKind, TransactionKind
 from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Task
 

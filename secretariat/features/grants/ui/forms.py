@@ -17,9 +17,6 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_money, format_number, format_short_date
 from secretariat.core.text_normalization import name_key, search_key
-from secretariat.features.finance.routes import NewTransactionRoute
-from secretariat.features.finance.rules import CategoryKey, CategoryKind
-from secretariat.features.finance.ui.shared.pickers import AccountComboBox
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
     RecordGrantDecision,
@@ -54,6 +51,9 @@ from secretariat.features.grants.rules import (
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.text import format_budget_variance, format_grant_amount, format_whole_percent
 from secretariat.features.grants.ui.expense_table import build_day_column, format_shares
+from secretariat.features.ledger.routes import NewTransactionRoute
+from secretariat.features.ledger.rules import CategoryKey, CategoryKind
+from secretariat.features.ledger.ui.shared.pickers import AccountComboBox
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.form import FormDialog
@@ -371,7 +371,7 @@ def _add_expense_picker(page: Page, dialog: FormDialog, detail: GrantDetail, tic
     table.ticked.connect(tick)
     dialog.body.insertWidget(0, search)
     dialog.body.insertWidget(1, wrap_in_card(table), 2)
-    if "bookkeeping" in page.context.features:
+    if "accounts_tab" in page.context.features:
         dialog.footer.insertWidget(0, button(_("A new expense…"), icon="plus", on=type_new_expense))
 
 

@@ -19,7 +19,7 @@ from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.rules import DuesStatus
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.member_directory.member_display_status import STATUS_LABELS, compute_member_status
 from secretariat.features.member_directory.rows import (
     OTHER_FIELDS,

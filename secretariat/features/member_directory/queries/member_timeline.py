@@ -29,11 +29,11 @@ from secretariat.features.committees.rules import JOINABLE_KINDS, format_mandate
 from secretariat.features.dues.queries.debts_by_member import load_member_payments
 from secretariat.features.dues.routes import MemberDuesRoute, PaymentRoute
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS, describe_payment_cancellation
-from secretariat.features.finance.queries.receivables import load_receivable_rows
-from secretariat.features.finance.queries.transactions import load_transaction_rows
-from secretariat.features.finance.routes import TransactionsRoute
-from secretariat.features.finance.rows import ReceivableFilter, TransactionFilter
-from secretariat.features.finance.rules import ReceivableKind, TransactionKind
+from secretariat.features.ledger.queries.receivables import load_receivable_rows
+from secretariat.features.ledger.queries.transactions import load_transaction_rows
+from secretariat.features.ledger.routes import TransactionsRoute
+from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rules import ReceivableKind, TransactionKind
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.models import Meeting
@@ -260,7 +260,7 @@ def _iter_other_money_lines(session: Session, party_id: int, currency: str) -> I
             ),
             on=owed.called_on,
         )
-    has_list = "bookkeeping" in load_enabled_features(session)
+    has_list = "accounts_tab" in load_enabled_features(session)
     for row in load_transaction_rows(session, TransactionFilter(party_id=party_id)):
         if row.kind is TransactionKind.OTHER:
             title = _("Payment of {amount} received") if row.amount > 0 else _("{amount} paid by the association")

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QLabel, QRadioButton, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_money
-from secretariat.features.finance.rules import ZERO
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.merge.rows import DuplicateDues, MergeEffect, MergePreview
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import ThemedIcon, button, column, label, row

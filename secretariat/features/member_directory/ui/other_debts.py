@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
 from secretariat.core.routes import EventRoute, NewPaymentRoute, Route
-from secretariat.features.finance.routes import TransactionsRoute
-from secretariat.features.finance.rows import ReceivableFilter
-from secretariat.features.finance.rules import ReceivableKind
+from secretariat.features.ledger.routes import TransactionsRoute
+from secretariat.features.ledger.rows import ReceivableFilter
+from secretariat.features.ledger.rules import ReceivableKind
 from secretariat.ui.widgets.inspector_items import ListEntry
 
 if TYPE_CHECKING:
@@ -20,7 +20,7 @@ def load_other_debt_entries(app: Application, party_id: int) -> list[tuple[ListE
     """Load the unsettled places, sales, bills and claims of a party, each with the screen where it is settled."""
     chosen = ReceivableFilter(party_id=party_id, kinds=(ReceivableKind.OTHER, ReceivableKind.TICKET))
     entries: list[tuple[ListEntry, Route]] = []
-    for row in app.finance.receivables(chosen):
+    for row in app.ledger.receivables(chosen):
         side = _("To be paid by the member") if row.balance > 0 else _("To be paid by the association")
         entry = ListEntry(
             title=row.description or row.category,

@@ -28,9 +28,9 @@ from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import parse_companion_host
-from secretariat.features.finance.models import Invoice, Receivable
-from secretariat.features.finance.queries.receivable_balances import BalanceSql
-from secretariat.features.finance.rules import LATEST, ReceivableKind
+from secretariat.features.ledger.models import Invoice, Receivable
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.rules import LATEST, ReceivableKind
 from secretariat.features.members.models import Consent, Contact, Guardianship, Membership, Party, PartyMerge
 from secretariat.features.members.queries import resolve_merged_party_id, select_current_memberships
 from secretariat.features.members.queries.households import load_household_ids

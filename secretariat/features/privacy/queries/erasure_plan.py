@@ -19,9 +19,10 @@ from secretariat.db.attachments import attachment, load_attachment_content
 from secretariat.db.journal_reading import CHUNK_SIZE, Values
 from secretariat.db.model_base import Base, Record
 from secretariat.db.personal_data import ErasurePolicy, LegalRetention, PersonalDataSpec
-from secretariat.features.accounting.models import AccountantExport, BankLine, BankStatement
-from secretariat.features.finance.models import Account, Receivable, Transaction
-from secretariat.features.finance.rules import AccountKind
+from secretariat.features.closing.models import AccountantExport
+from secretariat.features.ledger.bank_models import BankLine, BankStatement
+from secretariat.features.ledger.models import Account, Receivable, Transaction
+from secretariat.features.ledger.rules import AccountKind
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
 from secretariat.features.mail.rules import IN_PROGRESS_STATES

@@ -24,7 +24,7 @@ from secretariat.features.events.rules import (
     build_kind_key,
     local_time_to_utc,
 )
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Consent, Membership, MembershipState, Party
 from secretariat.features.members.queries import select_absorbed_ids
 from secretariat.features.members.rules import ENDED, Purpose, State

@@ -29,7 +29,7 @@ from secretariat.features.committees.rules import (
     MandateFunction,
 )
 from secretariat.features.events.models import Event
-from secretariat.features.finance.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.rules import HELD_MEETING_STATES

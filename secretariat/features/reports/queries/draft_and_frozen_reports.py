@@ -22,7 +22,7 @@ from secretariat.features.association.queries import (
 from secretariat.features.association.rules import MeetingKind, Territory
 from secretariat.features.dues.models import Campaign
 from secretariat.features.events.models import Event
-from secretariat.features.finance.rules.periods import DAY, AccountingPeriod
+from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
 from secretariat.features.meetings.rules import ENDED_MEETING_STATES
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (

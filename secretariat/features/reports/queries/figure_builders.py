@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.postcode_lookup import departement_name
 from secretariat.features.association.queries import load_association, load_enabled_features, load_member_kind
-from secretariat.features.finance.rules.periods import DAY, AccountingPeriod
+from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.features.members.rules import PartyKind, is_sole_trader

@@ -23,7 +23,7 @@ from secretariat.features.dues.queries.due_balances import load_year_dues
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
 from secretariat.features.dues.rules import DuesStatus, DuesStatusResult
 from secretariat.features.events.rules import EventKind
-from secretariat.features.finance.rules.periods import DAY, AccountingPeriod
+from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.rules import HELD_MEETING_STATES, AttendanceStatus
 from secretariat.features.meetings.voting.models import Resolution

@@ -13,15 +13,15 @@ from PySide6.QtWidgets import QAbstractButton, QApplication
 from secretariat.application import Application
 from secretariat.core.locale_formatting import format_date, format_month_year
 from secretariat.core.routes import BankLinesRoute, HomeRoute, MembersImportRoute
-from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.ui.reconciliation_view import BankView
+from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import AdjustDue, CancelPayment
 from secretariat.features.dues.rows import DueRow
-from secretariat.features.finance.commands import SaveReceivable
-from secretariat.features.finance.rules import CategoryKey, PaymentMethod
+from secretariat.features.ledger.commands import SaveReceivable
+from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.services.bank_sample import accept_first_proposals, classed, import_bank_lines
 from tests.helpers.services.grants import granted
@@ -206,7 +206,7 @@ def test_a_transfer_for_places_asks_which(opened: MainWindow, hands: SimulatedUs
     """TRE-08."""
     app = get_app(opened)
     price, category = Decimal(37), classed(app, 0, CategoryKey.EVENTS).counterpart
-    app.finance.save_receivable(
+    app.ledger.save_receivable(
         SaveReceivable(
             counterparty="Nadia Nasri",
             description="Gala",

@@ -19,10 +19,10 @@ from secretariat.features.dues.rules.reminder_schedule import ReminderHold, Remi
 from secretariat.features.dues.ui.debts_view import DebtsView
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
-from secretariat.features.finance.rules import PaymentMethod
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.mail.ui.composer.page import MailComposerPage

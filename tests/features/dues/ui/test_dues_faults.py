@@ -15,7 +15,7 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.routes import MembersRoute, PaymentsRoute, Route
 from secretariat.features.dues.commands import CallDues, CancelPayment, RecordPayment
 from secretariat.features.dues.routes import LateDuesRoute
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.screens import get_app

@@ -29,7 +29,7 @@ from secretariat.features.dues.routes import (
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.ui.campaign_actions import RequestDuesDialog
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.ui.context import make_context
 from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.list_export import build_exportable_list

@@ -16,7 +16,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.routes import DuesRoute, HomeRoute, MemberRoute, NewPaymentRoute, PaymentsRoute
 from secretariat.db.store import Store
-from secretariat.features.accounting.rows import ClosingIssueKind
+from secretariat.features.closing.rows import ClosingIssueKind
 from secretariat.features.dashboard.ui.cards import TodoRow
 from secretariat.features.dues.routes import (
     BouncedPaymentRoute,
@@ -27,8 +27,8 @@ from secretariat.features.dues.routes import (
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_batch import PaymentBatchView
-from secretariat.features.finance.commands import SaveAccount
-from secretariat.features.finance.rules import AccountKind, PaymentMethod
+from secretariat.features.ledger.commands import SaveAccount
+from secretariat.features.ledger.rules import AccountKind, PaymentMethod
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.deposit_slips import read_deposit_slip_lines
 from tests.helpers.services.deposit_slips import cheque
@@ -270,9 +270,7 @@ def test_a_kept_cheque_is_told_to_the_accountant_and_on_the_first_page_as_its_da
     hands.wait(200)
     titles = [widget.line.title for widget in window.current_page().findChildren(TodoRow)]
     assert [title for title in titles if "différé" in title] == ["Chèque différé d’Atelier Brume"]
-    assert [gap.amount for gap in get_app(window).accounting.accounts().gaps if gap.lack is ClosingIssueKind.KEPT] == [
-        200
-    ]
+    assert [gap.amount for gap in get_app(window).closing.accounts().gaps if gap.lack is ClosingIssueKind.KEPT] == [200]
 
 
 def test_a_gap_and_a_cheque_without_a_number_are_told_and_block_no_deposit_slip(
@@ -322,7 +320,7 @@ def test_who_is_named_or_owes_comes_first(
 def test_a_locked_day_is_refused_and_what_was_typed_stays(
     window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
 ) -> None:
-    get_app(window).accounting.lock(date(2027, 3, 31))
+    get_app(window).closing.lock(date(2027, 3, 31))
     hands.click(batch.row.paid_on)
     hands.press("Ctrl+A")
     enter(hands, "15/3", "nac", "11")
@@ -473,8 +471,8 @@ def test_an_earlier_slip_takes_the_cheques_of_its_day_to_the_chosen_bank_and_one
     window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
 ) -> None:
     app = get_app(window)
-    app.finance.save_account(SaveAccount(name="Banque Nord", kind=AccountKind.BANK))
-    account_id = app.finance.save_account(SaveAccount(name="Banque Sud", kind=AccountKind.BANK))
+    app.ledger.save_account(SaveAccount(name="Banque Nord", kind=AccountKind.BANK))
+    account_id = app.ledger.save_account(SaveAccount(name="Banque Sud", kind=AccountKind.BANK))
     first, later = (
         app.dues.record_payment(cheque(party_id, "100", str(party_id), paid_on=date(2027, 5, day)))
         for party_id, day in ((BRUME, 10), (CAILLOU, 20))
@@ -496,7 +494,7 @@ def test_an_earlier_slip_takes_the_cheques_of_its_day_to_the_chosen_bank_and_one
     form.fields["fee"].control.set_value(Decimal(15))
     form.submitted.emit()
     settle(window)
-    assert {row.id: row.balance for row in app.finance.accounts()}[account_id] == -15
+    assert {row.id: row.balance for row in app.ledger.accounts()}[account_id] == -15
 
 
 def test_delete_cancels_every_selected_due_in_one_step(

@@ -35,7 +35,7 @@ from secretariat.features.dues.ui.rates_view import NewSeasonDialog
 from secretariat.features.dues.ui.season_columns import EARLIER, TO_RENEW
 from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.member_directory.ui.filter_definitions import format_state_chip
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules import PartyKind

@@ -10,14 +10,14 @@ import pytest
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QPushButton
 
-from secretariat.features.finance.rules import CategoryKey
-from secretariat.features.finance.ui.shared.pickers import AccountComboBox
 from secretariat.features.grants.commands import SaveGrantAnswers
 from secretariat.features.grants.rules import GrantDocumentKind, GrantStatus
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
 from secretariat.features.grants.ui.forms import build_new_name_check
 from secretariat.features.grants.ui.view import GrantsView
+from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.ui.shared.pickers import AccountComboBox
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from tests.helpers.services.grants import book, category_id

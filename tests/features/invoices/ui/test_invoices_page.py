@@ -8,15 +8,15 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.routes import DuesRoute
-from secretariat.features.finance.commands import SaveReceivable
-from secretariat.features.finance.routes import InvoiceReceivablesRoute
-from secretariat.features.finance.rows import ReceivableFilter
-from secretariat.features.finance.rules import CategoryKey, ReceivableKind
-from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.routes import InvoicesRoute
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.ui import InvoicesPage
+from secretariat.features.ledger.commands import SaveReceivable
+from secretariat.features.ledger.routes import InvoiceReceivablesRoute
+from secretariat.features.ledger.rows import ReceivableFilter
+from secretariat.features.ledger.rules import CategoryKey, ReceivableKind
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.windows import settle
@@ -70,9 +70,7 @@ def test_the_empty_list_leads_to_the_dues(opened: MainWindow) -> None:
 
 def test_a_place_is_invoiced_from_the_route_of_its_menu(opened: MainWindow) -> None:
     app = get_app(opened)
-    debt = next(
-        row for row in app.finance.receivables(ReceivableFilter(kinds=(ReceivableKind.TICKET,))) if row.party_id
-    )
+    debt = next(row for row in app.ledger.receivables(ReceivableFilter(kinds=(ReceivableKind.TICKET,))) if row.party_id)
     opened.go_to(InvoiceReceivablesRoute((debt.id,)))
     settle(opened)
     panel = opened.current_page().pane.form()
@@ -86,11 +84,11 @@ def test_a_place_is_invoiced_from_the_route_of_its_menu(opened: MainWindow) -> N
 
 def test_the_form_asks_the_address_of_a_sponsor_who_has_no_record(opened: MainWindow) -> None:
     app = get_app(opened)
-    category = next(row for row in app.finance.categories() if row.key is CategoryKey.SPONSORING)
+    category = next(row for row in app.ledger.categories() if row.key is CategoryKey.SPONSORING)
     sale = SaveReceivable(
         called_on=app.today, amount=Decimal(800), category_id=category.id, description="Logo", counterparty="Sylva"
     )
-    opened.go_to(InvoiceReceivablesRoute((app.finance.save_receivable(sale),)))
+    opened.go_to(InvoiceReceivablesRoute((app.ledger.save_receivable(sale),)))
     settle(opened)
     panel = opened.current_page().pane.form()
     panel.form.set_values(

@@ -15,7 +15,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.routes import MemberRoute
 from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.routes import FailedDeliveriesRoute, LettersToPostRoute, MailingRoute

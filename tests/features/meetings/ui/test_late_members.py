@@ -15,7 +15,7 @@ from secretariat.features.dashboard.ui.cards import TodoRow
 from secretariat.features.dues.commands import AgreeInstalments, CancelPayment, RecordPayment, SetDueFollowUp
 from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.meetings.queries.electoral_roll import load_voters
 from secretariat.features.members.rules import State
 from secretariat.ui.shell.main_window import MainWindow

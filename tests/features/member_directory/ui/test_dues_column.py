@@ -1,7 +1,7 @@
 """Test the dues column of the list of organisations."""
 
 from secretariat.application import Application
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.member_directory.queries import load_member_rows
 from secretariat.features.member_directory.ui.formatters_and_sort_keys import format_dues_cell
 from tests.helpers.services.dues_sample import add_member, build_dues_call, prepare, save_scale

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.questions import ActionQuestion
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.member_directory.member_filter_evaluation import NOT_RENEWED
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.members.commands import AddMember, BulkChange

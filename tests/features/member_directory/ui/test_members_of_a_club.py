@@ -18,7 +18,7 @@ from secretariat.core.routes import MemberRoute, MembersRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.idempotency import RetryableOperation
 from secretariat.features.dues.rules.rates import PricedActivity
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.bulk_edit_dialogs import BulkEditDialog
 from secretariat.features.member_directory.ui.edit_conflict_dialog import MemberConflictDialog

@@ -20,7 +20,7 @@ from secretariat.core.routes import NewPaymentRoute
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices, FullPaymentPlan
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog

@@ -41,7 +41,7 @@ from secretariat.features.events.rules.tickets import (
     RegistrationChannel,
     TicketPaymentEntry,
 )
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 
 _CANCELLED = RegistrationState.CANCELLED
 _WAITING = RegistrationState.WAITING

@@ -17,7 +17,7 @@ from secretariat.core.text_normalization import capitalize_name, collapse_spaces
 from secretariat.core.total_row_detection import is_total_label
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.rules.tickets import ZERO
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 
 _COMPANION = re.compile(r"(?:Accompagnant|Companion)(?: \d+)? (?:de |d[’']|of )(.+)")  # in any language of the file
 _COUNTED = "(?:inscrite?s?|inscriptions?|participante?s?|personnes?|presente?s?|places?|billets?)"

@@ -40,7 +40,7 @@ from secretariat.features.events.rules.participant_import.participant_line impor
     parse_email_or_note,
 )
 from secretariat.features.events.rules.tickets import ZERO, EventPrices
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.members.rules.name_parsing import is_column_family_first, split_full_name
 from secretariat.formats.statements.date_and_amount_parsing import (
     DAY_FIRST,

@@ -1,0 +1,16 @@
+"""Show the tab « Comptes »: the transactions, the financial report and the accountant's files."""
+
+from secretariat.core.i18n import N_
+from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
+
+FEATURE = Feature(
+    package=__name__,
+    former_name="bookkeeping",
+    depends_on=("association", "closing", "dues", "events", "ledger", "meetings", "members", "reports"),
+    permission=Permission.MONEY,
+    is_optional=True,
+    is_on_by_default=True,
+    title=N_("Accounts"),
+    summary=N_("Record income and expenses, and prepare the financial report."),
+)

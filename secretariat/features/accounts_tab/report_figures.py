@@ -1,0 +1,54 @@
+"""Quote the financial report in the activity report."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from secretariat.core.i18n import N_
+from secretariat.features.ledger.queries.financial_report import load_category_totals
+from secretariat.features.ledger.routes import FinancialReportRoute
+from secretariat.features.ledger.rules import CategoryKey, CategoryKind
+from secretariat.features.ledger.rules.periods import AccountingPeriod
+from secretariat.features.reports.hookspecs import ReportContribution
+from secretariat.features.reports.queries.figure_builders import (
+    CountedFigure,
+    ReportContext,
+    build_sum_figure,
+    sort_by_amount,
+    to_hundredths,
+)
+from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
+
+_LINK = "financial_report"
+
+
+def count_income_and_expenses(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Yield the totals of the financial report; nothing if only dues were entered, since the result is then unknown."""
+    totals = load_category_totals(context.session, span)
+    if all(category.key in (CategoryKey.DUES, CategoryKey.BAD_DEBTS) for category in totals):
+        return
+    income, expenses = (
+        sort_by_amount(
+            FigureSourceLine(category.name, _LINK, span.first_on.year, amount=to_hundredths(amount))
+            for category, amount in totals.items()
+            if category.kind is kind
+        )
+        for kind in (CategoryKind.INCOME, CategoryKind.EXPENSE)
+    )
+    yield build_sum_figure("income", income)
+    yield build_sum_figure("expenses", expenses)
+    yield build_sum_figure("result", [*income, *(line._replace(amount=-(line.amount or 0)) for line in expenses)])
+
+
+REPORT_CONTRIBUTION = ReportContribution(
+    indicators={
+        key: Indicator(ReportCard.MONEY, label, definition, FigureUnit.MONEY, order=10)
+        for key, label, definition in (
+            ("income", N_("Total income"), N_("The income of the period, as in the financial report.")),
+            ("expenses", N_("Total expenses"), N_("The expenses of the period, as in the financial report.")),
+            ("result", N_("Result"), N_("Income less expenses, as in the financial report.")),
+        )
+    },
+    sources=(count_income_and_expenses,),
+    links={_LINK: (N_("See the financial report"), FinancialReportRoute)},
+)

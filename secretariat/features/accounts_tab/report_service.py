@@ -1,0 +1,110 @@
+"""Load the page of the financial report, and attach the report to a general assembly."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from dataclasses import dataclass
+from datetime import date
+from io import BytesIO
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.text_normalization import name_key, normalize
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.queries import load_locked_until
+from secretariat.features.ledger.queries.financial_report import load_book_years, load_financial_report
+from secretariat.features.ledger.report_tables import format_report_title
+from secretariat.features.ledger.rows.financial_report import FinancialReport
+from secretariat.features.ledger.rules.periods import choose_default_year
+from secretariat.features.ledger.service import render_financial_report
+from secretariat.features.meetings.commands import SaveDocument
+from secretariat.features.meetings.models import MeetingDocument
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
+from secretariat.features.meetings.service import MeetingsService
+from secretariat.features.reports.queries.draft_and_frozen_reports import find_next_report_assembly
+
+_AUDITOR = re.compile(r"commissaire|verificat|control|auditor")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AccountsAssembly:
+    """Describe the coming assembly, which approves ``year``; ``file_name`` is that of the report attached, if any."""
+
+    id: int
+    held_on: date
+    year: int
+    file_name: str
+    is_up_to_date: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FinancialReportDetail:
+    report: FinancialReport
+    years: tuple[int, ...]
+    assembly: AccountsAssembly | None
+
+
+class FinancialReportService(BaseService):
+    def choose_year(self) -> int:
+        """Return the year to show first: the coming assembly's, or else last year while it awaits its closing."""
+        with self._store.read() as unit:
+            session, today = unit.session, self._today(unit)
+            years, assembly = load_book_years(session, today), find_next_report_assembly(session, today)
+            if assembly is not None and any(year.first_on.year == assembly.year for year in years):
+                return assembly.year
+            return choose_default_year(today, years, load_locked_until(session)).first_on.year
+
+    def detail(self, year: int) -> FinancialReportDetail:
+        """Load a year's report with the years to choose from and the assembly to which it can be attached."""
+        with self._store.read() as unit:
+            session, today = unit.session, self._today(unit)
+            report, assembly = load_financial_report(session, year, today), None
+            if (meeting := find_next_report_assembly(session, today)) is not None and year >= meeting.year:
+                document = _find_document(session, meeting.id, report)
+                digest = document and document.digest
+                assembly = AccountsAssembly(
+                    id=meeting.id,
+                    held_on=meeting.held_on,
+                    year=meeting.year,
+                    file_name=document.file_name if document and digest else "",
+                    is_up_to_date=bool(digest) and digest == hashlib.sha256(_render(session, report)).hexdigest(),
+                )
+            years = {year, *(period.first_on.year for period in load_book_years(session, today))}
+            return FinancialReportDetail(report=report, years=tuple(sorted(years, reverse=True)), assembly=assembly)
+
+    def attach_to_assembly(self, year: int, meeting_id: int) -> None:
+        """Put a year's report among a meeting's documents, in the place of the one expected or attached earlier."""
+        with self._store.read() as unit:
+            report = load_financial_report(unit.session, year, self._today(unit))
+            document, title = _find_document(unit.session, meeting_id, report), format_report_title(report)
+            command = SaveDocument(
+                meeting_id=meeting_id,
+                title=document.title if document else title,
+                content=_render(unit.session, report),
+                file_name=f"{title}.pdf",
+                document_id=document.id if document else None,
+                version=document.version if document else None,
+            )
+        MeetingsService(self._store).save_document(command)
+
+
+def _render(session: Session, report: FinancialReport) -> bytes:
+    """Render the PDF so that the same figures always give the same bytes."""
+    render_financial_report(session, report, pdf := BytesIO(), invariant=True)
+    return pdf.getvalue()
+
+
+def _find_document(session: Session, meeting_id: int, report: FinancialReport) -> MeetingDocument | None:
+    """Find the meeting's copy of the report, or else the accounts that it still expects."""
+    query = select(MeetingDocument).where(MeetingDocument.meeting_id == meeting_id).order_by(MeetingDocument.position)
+    documents, title = session.scalars(query).all(), format_report_title(report)
+    for document in documents:
+        if document.file_name == f"{title}.pdf" or name_key(document.title) == name_key(title):
+            return document
+    for document in documents:
+        is_about_accounts = guess_subject(document.title) is AgendaSubject.ACCOUNTS
+        if is_about_accounts and not document.digest and not _AUDITOR.search(normalize(document.title)):
+            return document
+    return None

@@ -1,0 +1,241 @@
+"""Load what the page « Opérations » shows, and save what its forms add to the commands of the book."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from datetime import date, datetime
+from decimal import Decimal
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_date, join_details
+from secretariat.db.attachments import read_attachment_file
+from secretariat.db.column_types import Cents
+from secretariat.features.accounts_tab.transaction_rows import (
+    VAT_ROW_ID,
+    BookChoices,
+    BookLine,
+    BookListing,
+    BookOverview,
+)
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.queries import load_currency, load_today
+from secretariat.features.dues.queries import load_payer_rows
+from secretariat.features.events.models import Event
+from secretariat.features.ledger.commands import ReceiptFile, SaveTransaction
+from secretariat.features.ledger.conversion_notes import load_conversion_notes
+from secretariat.features.ledger.models import (
+    Account,
+    Invoice,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+    VatLiability,
+)
+from secretariat.features.ledger.mutations import add_receivable
+from secretariat.features.ledger.queries.accounts import (
+    load_account_balances,
+    load_account_rows,
+    load_category_rows,
+    load_default_account_id,
+)
+from secretariat.features.ledger.queries.allocations import is_booked, select_splits
+from secretariat.features.ledger.queries.entries import load_accounting_basis, load_entries, load_money_held
+from secretariat.features.ledger.queries.receivables import load_receivable_rows
+from secretariat.features.ledger.queries.transactions import load_transaction_rows
+from secretariat.features.ledger.routes import TransactionsRoute
+from secretariat.features.ledger.rows import (
+    ReceivableFilter,
+    ReceivableRow,
+    SplitRow,
+    TransactionFilter,
+    TransactionRow,
+)
+from secretariat.features.ledger.rules import (
+    ZERO,
+    AccountKind,
+    AdjustmentKind,
+    BookFigure,
+    CategoryKind,
+    ReceivableKind,
+)
+from secretariat.features.ledger.rules.entries import TargetKind
+from secretariat.features.ledger.rules.periods import DAY
+from secretariat.features.ledger.service import LedgerService, record_transaction
+from secretariat.features.members.models import Party
+from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup
+
+_Sides = Mapping[int | None, CategoryKind]
+
+
+def load_book_listing(session: Session, chosen: TransactionFilter, today: date) -> BookListing:
+    """Load the lines that match a filter, latest first."""
+    sides: _Sides = {category.id: category.kind for category in load_category_rows(session)}
+    lines = tuple(
+        BookLine(row.id, row.search_key, row, *_divide_share(row, chosen, sides))
+        for row in load_transaction_rows(session, chosen)
+    )
+    if chosen == TransactionFilter(first_on=chosen.first_on, last_on=chosen.last_on, basis=chosen.basis):
+        # Like the report, stop today: an advance is no income until its season has really started.
+        return BookListing(
+            lines=lines,
+            cleared_balance=None,
+            held_at_start=load_money_held(session, min(chosen.first_on - DAY, today)) if chosen.first_on else ZERO,
+            held_at_end=load_money_held(session, min(chosen.last_on or today, today)),
+        )
+    account = None if chosen.account_id is None else session.get(Account, chosen.account_id)
+    cleared_balance = (
+        _load_cleared_balance(session, account.id) if account and account.kind is not AccountKind.CHEQUES else None
+    )
+    return BookListing(lines=lines, cleared_balance=cleared_balance)
+
+
+def _divide_share(row: TransactionRow, chosen: TransactionFilter, sides: _Sides) -> tuple[Decimal, Decimal]:
+    """Return a row's share as (income, expense): by direction on one account, otherwise by the side of its category."""
+    splits = [split for split in row.splits if _is_chosen(split, chosen, sides)]
+    expenses = [
+        split
+        for split in splits
+        if sides.get(split.category_id) is CategoryKind.EXPENSE or split.receivable_kind is ReceivableKind.VAT
+    ]
+    if chosen.account_id is not None or chosen.figure not in (None, BookFigure.RESULT):
+        return max(row.share, ZERO), max(ZERO - row.share, ZERO)
+    if expenses and len(expenses) == len(splits):
+        return ZERO, ZERO - row.share
+    expense = ZERO - sum((split.amount for split in expenses), ZERO)
+    return row.share + expense, expense
+
+
+def _is_chosen(split: SplitRow, chosen: TransactionFilter, sides: _Sides) -> bool:
+    pairs = (
+        (chosen.category_id, split.category_id),
+        (chosen.category_kind, sides.get(split.category_id)),
+        (chosen.event_id, split.event_id),
+        (chosen.grant_id, split.grant_id),
+        (chosen.receivable_id, split.receivable_id),
+    )
+    return split.account_id is None and all(wanted in (None, value) for wanted, value in pairs)
+
+
+def _load_cleared_balance(session: Session, account_id: int) -> Decimal:
+    """Load an account's balance without the lines that are not ticked; its opening balance counts as ticked."""
+    opened_on = session.scalar(select(Account.opened_on).where(Account.id == account_id))
+    counts = (is_booked(), Transaction.booked_on >= (opened_on or date.min))
+    own = select(func.sum(Transaction.amount, type_=Cents)).where(Transaction.account_id == account_id)
+    other = select_splits(func.sum(Split.amount, type_=Cents)).where(Split.account_id == account_id)
+    return (
+        load_account_balances(session).get(account_id, ZERO)
+        - (session.scalar(own.where(*counts, ~Transaction.is_cleared)) or ZERO)
+        + (session.scalar(other.where(*counts, ~Split.is_cleared)) or ZERO)
+    )
+
+
+def _iter_vat_rows(session: Session, today: date) -> Iterator[ReceivableRow]:
+    """Yield one row for the VAT collected and not yet paid to the State, if there is any."""
+    sources = (
+        select(Invoice.id).where(Invoice.tax != 0),
+        select(ReceivableAdjustment.id).where(ReceivableAdjustment.kind == AdjustmentKind.VAT),
+    )
+    if not any(session.scalar(source.limit(1)) for source in sources):
+        return
+    entries = load_entries(session, load_accounting_basis(session), today)
+    if (balance := sum((entry.sum_postings(TargetKind.VAT) for entry in entries), ZERO)) < 0:
+        yield ReceivableRow(
+            id=VAT_ROW_ID,
+            version=0,
+            kind=ReceivableKind.VAT,
+            reference="",
+            description=_("VAT collected"),
+            party_id=None,
+            name=_("Tax office"),
+            category_id=None,
+            category="",
+            event_id=None,
+            grant_id=None,
+            called_on=today,
+            due_on=today,
+            is_cancelled=False,
+            amount=balance,
+            paid=ZERO,
+        )
+
+
+def read_receipt_file(path: Path) -> ReceiptFile:
+    """Read a file to keep with a transaction. Raises ``UserError`` if it is empty or too large."""
+    return ReceiptFile(name=path.name, content=read_attachment_file(path))
+
+
+class TransactionListService(BaseService):
+    def listing(self, chosen: TransactionFilter) -> BookListing:
+        with self._store.read() as unit:
+            return load_book_listing(unit.session, chosen, self._today(unit))
+
+    def overview(self) -> BookOverview:
+        with self._store.read() as unit:
+            session = unit.session
+            return BookOverview(
+                currency=load_currency(session),
+                accounts=load_account_rows(session),
+                categories=load_category_rows(session),
+                owed=(*load_receivable_rows(session, ReceivableFilter()), *_iter_vat_rows(session, self._today(unit))),
+                first_on=session.scalar(select(func.min(Transaction.booked_on))),
+                conversion_notes=tuple(load_conversion_notes(session)),
+                cleared_balance=_load_cleared_balance(session, load_default_account_id(session)),
+            )
+
+    def choices(self) -> BookChoices:
+        with self._store.read() as unit:
+            today, query = self._today(unit), select(Event.id, Event.title, Event.starts_at, Event.time_zone)
+            events = [
+                (event_id, title, starts_at.astimezone(ZoneInfo(zone)).date())
+                for event_id, title, starts_at, zone in unit.session.execute(query)
+            ]
+            events.sort(key=lambda event: abs(event[2] - today))
+            return BookChoices(
+                payers=tuple(load_payer_rows(unit.session)),
+                events=tuple((id_, join_details(title, format_short_date(day))) for id_, title, day in events),
+            )
+
+    def save(self, command: SaveTransaction, receipt: Path | None = None) -> int:
+        """Save a transaction with a receipt and return its id; a split on ``VAT_ROW_ID`` pays the VAT held."""
+        if receipt is not None:
+            command = replace(command, receipt=read_receipt_file(receipt))
+        if all(split.receivable_id != VAT_ROW_ID for split in command.splits):
+            return LedgerService(self._store).save_transaction(command)
+        with self._store.write(N_("Payment of VAT recorded")) as unit:
+            vat_id = unit.session.scalar(select(VatLiability.id).limit(1))
+            vat_id = vat_id or add_receivable(unit, VatLiability(amount=ZERO, called_on=load_today(unit)), "TVA").id
+            splits = tuple(
+                split._replace(receivable_id=vat_id) if split.receivable_id == VAT_ROW_ID else split
+                for split in command.splits
+            )
+            return record_transaction(unit, replace(command, splits=splits)).id
+
+
+def iter_transaction_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
+    """Yield a search entry for each transaction that has a label, the many payments of places apart."""
+    of_tickets = select(Split.transaction_id).join(Receivable).where(Receivable.kind == ReceivableKind.TICKET)
+    query = select(Transaction, Party.name).outerjoin(Party, Party.id == Transaction.party_id)
+    query = query.where(is_booked(), Transaction.description != "", Transaction.id.not_in(of_tickets))
+    currency = load_currency(session)
+    context_words = _("transaction invoice paid cost amount")
+    for transaction, party_name in session.execute(query):
+        label, name = transaction.description, party_name or transaction.payer
+        detail = join_details(format_money(abs(transaction.amount), currency), name)
+        yield SearchEntry(
+            SearchGroup.TRANSACTIONS,
+            TransactionsRoute(TransactionFilter(ids=(transaction.id,)), label),
+            SearchEntrySource(label, detail),
+            label,
+            detail=detail,
+            day=transaction.booked_on,
+            about=" ".join(
+                (name, _("Expense") if transaction.amount < 0 else pgettext("transaction", "Income"), context_words)
+            ),
+        )

@@ -1,0 +1,39 @@
+"""Define the routes to the other lists of the page « Opérations »."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from secretariat.core.roles import Permission
+from secretariat.core.routes import Route
+from secretariat.features.ledger.rows import ReceivableFilter
+from secretariat.features.ledger.rules import CategoryKind
+
+
+@dataclass(frozen=True)
+class ReceivablesRoute(Route):
+    """List what is to be received and paid; ``title`` says what a filter stands for."""
+
+    filter: ReceivableFilter = field(default_factory=ReceivableFilter)
+    title: str = ""
+
+
+@dataclass(frozen=True)
+class NewReceivableRoute(ReceivablesRoute):
+    """Start a sale or a promise (income), or a bill or an expense claim (expense)."""
+
+    permission = Permission.MONEY
+
+    kind: CategoryKind = CategoryKind.EXPENSE
+
+
+class AccountListRoute(Route):
+    """List the accounts with their balances."""
+
+
+class FinanceCategoriesRoute(Route):
+    """List the categories of income and expenses."""
+
+
+class ConversionNotesRoute(Route):
+    """Show what the upgrade did with the earlier books."""

@@ -1,0 +1,76 @@
+"""Define the frozen rows of the page « Opérations »."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.i18n import ngettext
+from secretariat.core.money import Currency
+from secretariat.features.ledger.rows import AccountRow, FinanceCategoryRow, ReceivableRow, TransactionRow
+from secretariat.features.ledger.rules import ZERO, AccountKind
+from secretariat.features.members.rows import PayerRow
+
+VAT_ROW_ID = -1
+"""Id of the row for the VAT held, whose receivable is only created by the first payment."""
+
+
+@dataclass(frozen=True, slots=True)
+class BookLine:
+    """Hold a row of the list with its share divided between the two columns of amounts.
+
+    Money that goes back, such as a bounced cheque, is a negative income, so that the totals are those of the report.
+    """
+
+    id: int
+    search_key: str
+    transaction: TransactionRow
+    income: Decimal
+    expense: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BookListing:
+    """Hold the lines that match a filter; ``cleared_balance`` is None unless the filter names an account to tick.
+
+    The credits and advance dues held at both ends of the period are given only if the filter has nothing but dates.
+    """
+
+    lines: tuple[BookLine, ...]
+    cleared_balance: Decimal | None
+    held_at_start: Decimal = ZERO
+    held_at_end: Decimal = ZERO
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BookOverview:
+    """Hold what the page shows around its lists. ``owed`` has the open receivables and bills, and the VAT held."""
+
+    currency: Currency
+    accounts: tuple[AccountRow, ...]
+    categories: tuple[FinanceCategoryRow, ...]
+    owed: tuple[ReceivableRow, ...]
+    first_on: date | None
+    conversion_notes: tuple[str, ...]
+    cleared_balance: Decimal = ZERO  # of the main bank account
+
+    def find_account(self, kind: AccountKind) -> AccountRow | None:
+        """Return the oldest open account of a kind."""
+        return next((account for account in self.accounts if account.kind is kind and not account.is_closed), None)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BookChoices:
+    """Hold what the forms offer: the members, and the events as (id, text), nearest to today first."""
+
+    payers: tuple[PayerRow, ...]
+    events: tuple[tuple[int, str], ...]
+
+
+def format_conversion_notice(count: int) -> str:
+    return ngettext(
+        "Your accounts were converted by the update: {count} point needs checking.",
+        "Your accounts were converted by the update: {count} points need checking.",
+        count,
+    )

@@ -1,0 +1,252 @@
+"""Show the three cards of the page « Comptable »: the checks, the file and the lock."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from functools import partial
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QCheckBox, QLabel, QWidget
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.roles import Permission
+from secretariat.core.routes import BankLinesRoute, NewPaymentRoute, PaymentsRoute, Route
+from secretariat.features.accounts_tab.transaction_routes import AccountListRoute
+from secretariat.features.closing.documents import get_export_extension, get_export_file_name
+from secretariat.features.closing.documents.export_tables import AccountingTable
+from secretariat.features.closing.rows import AccountingDocumentKind, ClosingIssue, ClosingIssueKind, PeriodAccounts
+from secretariat.features.closing.text import (
+    format_basis,
+    format_closing_issue,
+    format_lock_status,
+)
+from secretariat.features.dues.routes import LateDuesRoute, NewDepositSlipRoute
+from secretariat.features.ledger.routes import TransactionsRoute
+from secretariat.features.ledger.rules.periods import DAY
+from secretariat.ui.widgets.basic_controls import (
+    IconTile,
+    Pill,
+    ThemedIcon,
+    button,
+    clear_layout,
+    column,
+    icon_button,
+    label,
+    row,
+    set_shown,
+    shortcut_hint,
+    show_added_widgets,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.layout_containers import CardPanel
+
+_MARGINS = (16, 12, 16, 12)
+_RIGHT = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
+
+
+def _get_remedy(lack: ClosingIssueKind) -> tuple[str, str, Route]:
+    """Return ``(icon, button text, route)`` for an issue."""
+    see = pgettext("books", "See")
+    return {
+        ClosingIssueKind.NO_OPENING: ("euro", pgettext("books", "Enter"), AccountListRoute()),
+        ClosingIssueKind.NO_STATEMENT: ("bank", pgettext("books", "Import"), BankLinesRoute()),
+        ClosingIssueKind.STATEMENT: ("bank", pgettext("books", "Import"), BankLinesRoute()),
+        ClosingIssueKind.DISAGREEING: ("alert", _("Resolve"), BankLinesRoute()),
+        ClosingIssueKind.LINES: ("link", _("Reconcile"), BankLinesRoute()),
+        ClosingIssueKind.BANK_DIFFERENCE: ("alert", see, TransactionsRoute()),
+        ClosingIssueKind.UNSEEN: ("alert", see, TransactionsRoute()),
+        ClosingIssueKind.NEGATIVE_CASH: ("alert", see, TransactionsRoute()),
+        ClosingIssueKind.CHEQUES: ("cheque", _("Deposit"), NewDepositSlipRoute()),
+        ClosingIssueKind.KEPT: ("clock", see, NewPaymentRoute()),
+        ClosingIssueKind.CREDITS: ("euro", see, PaymentsRoute()),
+        ClosingIssueKind.LEFT: ("door", see, LateDuesRoute()),
+    }[lack]
+
+
+def _build_amount_label() -> QLabel:
+    widget = label("", "medium")
+    widget.setAlignment(_RIGHT)
+    return widget
+
+
+def _build_wrapped_label(text: str, role: str) -> QLabel:
+    """Build a word-wrapped label no taller than its text, to avoid needless scrolling."""
+    widget = label(text, role)
+    widget.setWordWrap(True)
+    return widget
+
+
+class ClosingIssuesCard(CardPanel):
+    """List the closing issues. ``remedy_requested`` carries the route to the screen that resolves one."""
+
+    remedy_requested = Signal(object)
+
+    def __init__(self) -> None:
+        super().__init__(margins=_MARGINS, spacing=10)
+        self.title, self.note = label("", "sub"), _build_wrapped_label("", "small")
+        self._lines = column(spacing=10)
+        self._displayed_state: object = None
+        self.add(self.title, self._lines, self.note)
+
+    def show_accounts(self, accounts: PeriodAccounts) -> None:
+        """Show a period's issues with their action buttons."""
+        gaps = accounts.gaps
+        missing = ngettext("{count} item is missing", "{count} items are missing", len(gaps))
+        self.title.setText(missing if gaps else _("Nothing is missing"))
+        self.note.setText(
+            _("You can still create the file. These items will be reported to the accountant.")
+            if gaps
+            else _("According to what is recorded in the program.")
+        )
+        if self._displayed_state != gaps:  # rebuild only on change, to keep the focus
+            self._displayed_state = gaps
+            clear_layout(self._lines)
+            for gap in gaps:
+                self._lines.addWidget(self._build_issue_row(gap, accounts))
+            show_added_widgets(self._lines)
+
+    def _build_issue_row(self, gap: ClosingIssue, accounts: PeriodAccounts) -> QWidget:
+        icon, verb, target = _get_remedy(gap.lack)
+        title, detail = format_closing_issue(gap, accounts.association.currency)
+        text_column = column(_build_wrapped_label(title, "medium"), _build_wrapped_label(detail, "small"), spacing=0)
+        row_layout = row(IconTile(icon, "bad" if icon == "bank" else "warn", 32), (text_column, 1), spacing=10)
+        remedy = button(verb, compact=True, on=partial(self.remedy_requested.emit, target))
+        row_layout.addWidget(with_accessible_name(remedy, f"{verb}, {title}"))
+        return wrap_layout(row_layout)
+
+
+class ExportDocumentRow(QWidget):
+    """Show one export document with its check box, description, format and total."""
+
+    preview_requested = Signal()
+    siren_requested = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.tick = QCheckBox()
+        self.tick.setChecked(True)
+        self.title, self.detail = ElidedLabel("", "medium"), ElidedLabel("", "small")
+        self.complete = button(
+            _("Give the SIRET"), "link", compact=True, on=self.siren_requested.emit, needs=Permission.COMMON
+        )
+        self.kind, self.amount = Pill(small=True), with_accessible_name(_build_amount_label(), "", min_width=104)
+        self.preview_button = icon_button("file", _("Look at it"), compact=True, on=self.preview_requested.emit)
+        text_column = column(self.title, self.detail, spacing=0)
+        self.setLayout(row(self.tick, (text_column, 1), self.complete, self.kind, self.amount, self.preview_button))
+
+    def show_table(self, accounts: PeriodAccounts, piece: AccountingDocumentKind, table: AccountingTable) -> None:
+        """Show a document's summary, noting when a missing SIREN turns the FEC into a workbook."""
+        kind, detail = (
+            {".txt": "FEC", ".pdf": "PDF"}.get(get_export_extension(accounts, piece, table), "Excel"),
+            table.detail,
+        )
+        lacks_siren = piece is AccountingDocumentKind.JOURNAL and accounts.wants_fec and not accounts.has_fec
+        if lacks_siren or kind == "FEC":
+            first = (
+                _("Enter the SIREN to get the FEC file")
+                if lacks_siren
+                else get_export_file_name(accounts, piece, table)
+            )
+            detail = f"{first} · {detail}"
+        set_shown(self.complete, lacks_siren)
+        self.title.setText(table.title)
+        self.detail.setText(detail)
+        self.kind.set_state(kind)
+        self.amount.setText(format_money(table.total, accounts.association.currency))
+        self.tick.setAccessibleName(table.title)
+        self.preview_button.setAccessibleDescription(table.title)
+
+
+class ExportDocumentsCard(CardPanel):
+    """Say what the accountant's file holds and offer to make it; the list of its documents opens on request."""
+
+    def __init__(self, on_export: Callable[[], object]) -> None:
+        super().__init__(margins=_MARGINS, spacing=10)
+        self.text, self.pill = _build_wrapped_label("", "small"), Pill()
+        tip = shortcut_hint(_("Create the file"), "Ctrl+E")
+        self.export_button = button(_("Create the file"), "primary", icon="download", on=on_export, tip=tip)
+        self.choose = button(_("See the documents"), "link", compact=True, on=self.show_documents)
+        self.lines = {piece: ExportDocumentRow() for piece in AccountingDocumentKind}
+        self._list = wrap_layout(column(*self.lines.values(), spacing=4))
+        self.add(
+            row(label(_("In the file"), "sub"), None, self.pill),
+            self.text,
+            row(self.export_button, self.choose, None),
+            self._list,
+        )
+        self._list.hide()
+
+    def show_documents(self) -> None:
+        """Replace the link by the list of documents."""
+        self._list.show()
+        self.export_button.setFocus()
+        self.choose.hide()
+
+    def show_tables(self, accounts: PeriodAccounts, tables: Mapping[AccountingDocumentKind, AccountingTable]) -> None:
+        """Describe the documents in ``tables`` and the last export, and hide the rows of the other documents."""
+        for piece, document_row in self.lines.items():
+            set_shown(document_row, piece in tables)
+            if piece in tables:
+                document_row.show_table(accounts, piece, tables[piece])
+        titles = ", ".join(table.title for table in tables.values())
+        self.text.setText(_("One .zip file: {documents}.", documents=titles) + "\n" + format_basis(accounts))
+        if (export := accounts.last_export) is None:
+            self.pill.set_state("")
+        elif export.is_outdated:
+            self.pill.set_state(_("To be sent again"), "warn", "act")
+        else:
+            self.pill.set_state(_("Made on {date}", date=format_short_date(export.made_on)), "ok", "done")
+        self.export_button.setText(_("Create the file again") if export else _("Create the file"))
+        if accounts.wants_fec and not accounts.has_fec and self._list.isHidden():  # its row asks for the SIRET
+            self._list.show()
+            self.choose.hide()
+
+    def selected_documents(self) -> list[AccountingDocumentKind]:
+        """Return the documents that are visible and ticked."""
+        return [
+            piece
+            for piece, document_row in self.lines.items()
+            if not document_row.isHidden() and document_row.tick.isChecked()
+        ]
+
+
+class PeriodLockCard(CardPanel):
+    """Explain locking and offer the lock button, or show the author and date of the existing lock."""
+
+    def __init__(self, on_lock: Callable[[], object]) -> None:
+        super().__init__(margins=_MARGINS, spacing=10)
+        self.pill, self.text = Pill(), _build_wrapped_label("", "small")
+        self.lock = button("", icon="lock", on=on_lock, needs=Permission.MONEY)
+        self.add(
+            row(ThemedIcon("lock"), label(pgettext("books", "Lock"), "sub"), None, self.pill),
+            self.text,
+            (self.lock, Qt.AlignmentFlag.AlignLeft),
+        )
+
+    def show_accounts(self, accounts: PeriodAccounts) -> None:
+        """Show whether the period is locked, and enable locking once it is over."""
+        last_on, locking, until = accounts.span.last_on, accounts.locking, accounts.locked_until
+        first = format_lock_status(accounts) if locking else ""
+        if not locking and until is not None and until >= accounts.span.first_on:
+            first = _("The accounts are already locked until {date}.", date=format_short_date(until))
+        effect = (
+            _("Transactions up to {date} can no longer be changed.", date=format_short_date(locking.until))
+            if locking
+            else _("Transactions up to {date} will no longer be editable.", date=format_short_date(last_on))
+        )
+        later = _("A bounced cheque or a mistake found later is recorded after that date.")
+        self.text.setText(f"{first} {effect} {later}".strip())
+        if locking:
+            self.pill.set_state(pgettext("books", "Locked"), "ok", "done")
+        else:
+            self.pill.set_state(pgettext("books", "Open"), "info", "wait")
+        self.lock.setText(
+            _("Lock until {date}", date=format_short_date(last_on))
+            if accounts.is_over
+            else _("Can be locked from {date}", date=format_short_date(last_on + DAY))
+        )
+        self.lock.setEnabled(accounts.is_over)
+        set_shown(self.lock, locking is None)

@@ -1,0 +1,365 @@
+"""Show the accounting page (« Comptable »): check a period, export it and lock it."""
+
+from __future__ import annotations
+
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import QPoint, QSize, Qt, Signal
+from PySide6.QtWidgets import QAbstractButton, QLineEdit, QMenu, QWidget
+
+from secretariat.application import Application
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.lock_preserving_file_reads import read_user_file
+from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
+from secretariat.core.routes import Route
+from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
+from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, check_attachment_size
+from secretariat.features.accounts_tab.ui.accountant_cards import (
+    ClosingIssuesCard,
+    ExportDocumentsCard,
+    PeriodLockCard,
+)
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.association.routes import IdentitySettingsRoute
+from secretariat.features.closing.commands import SetAccountNumbers, UnlockAccounts, build_accounting_period
+from secretariat.features.closing.documents import write_accounting_table
+from secretariat.features.closing.documents.export_tables import AccountingTable, build_accounting_tables
+from secretariat.features.closing.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
+from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
+from secretariat.features.closing.text import build_archive_name, format_accounting_period
+from secretariat.features.ledger.rules.periods import AccountingPeriod
+from secretariat.formats.eml_writer import Attachment, ComposedMail, write_mail
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.ensure_visible import scroll_into_view
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.open_external import open_file
+from secretariat.ui.page_base import Page
+from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    divider_line,
+    icon_button,
+    make_stack,
+    with_accessible_name,
+)
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import EmptyState, PageHeader, Panel, ScrollColumn, make_centred_panel
+from secretariat.ui.widgets.tab_key_navigation import set_tab_order
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+
+class PeriodField(ComboField):
+    """Offer the accounting periods in a combo box.
+
+    ``chosen`` emits the selected period; ``show_accounts`` makes that period the current one.
+    """
+
+    chosen = Signal(object)
+
+    def __init__(self, page: Page) -> None:
+        super().__init__()
+        with_accessible_name(self, _("Period"), width=220)
+        self._page = page
+        self._spans: list[AccountingPeriod] = []
+        self._current_index = 0
+        self.activated.connect(self._on_activated)
+
+    def show_accounts(self, accounts: PeriodAccounts) -> None:
+        """List the available years and quarters, and select the period of ``accounts``."""
+        names = {span: _("Financial year {year}", year=_format_years(span)) for span in accounts.years}
+        for quarter in accounts.quarters:
+            year = next((year for year in accounts.years if year.contains(quarter.first_on)), None)
+            if year is not None:
+                rank = (quarter.first_on.month - year.first_on.month) % 12 // 3 + 1
+                names[quarter] = _("Quarter {rank} of {year}", rank=rank, year=_format_years(year))
+        names.setdefault(accounts.span, " – ".join(map(format_short_date, accounts.span)))
+        self._spans = list(names)
+        self._current_index = self._spans.index(accounts.span)
+        self.set_options(list(enumerate((*names.values(), _("Other dates…")))))
+        self.set_value(self._current_index)
+
+    def _on_activated(self, index: int) -> None:
+        if index < len(self._spans):
+            self.chosen.emit(self._spans[index])
+        else:
+            self.set_value(self._current_index)
+            self.ask_date_range()
+
+    def ask_date_range(self) -> None:
+        """Ask for a first and a last date, then emit ``chosen`` with that period."""
+        form, today, entered_spans = FormWidget(), self._page.context.today, list[AccountingPeriod]()
+        form.add("first_on", _("First day"), DateEdit(DateTense.PAST, today=today), 6, required=True)
+        form.add("last_on", _("Last day"), DateEdit(DateTense.PAST, today=today), 6, required=True)
+        FormDialog(
+            self._page,
+            form,
+            title=_("Period"),
+            verb=_("Show it"),
+            make=lambda values: build_accounting_period(**values),
+            send=entered_spans.append,
+            then=lambda: self.chosen.emit(entered_spans[-1]),
+            size=QSize(520, 260),
+            draft_name="period",
+        ).begin({})
+
+
+def _format_years(span: AccountingPeriod) -> str:
+    return "-".join(dict.fromkeys(str(day.year) for day in span))
+
+
+@needs(Permission.MONEY)
+def open_unlock_dialog(page: Page, accounts: PeriodAccounts) -> None:
+    """Ask for a reason, then unlock the displayed period and all later ones."""
+    form, first_on = FormWidget(), accounts.span.first_on
+    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True)
+    FormDialog(
+        page,
+        form,
+        title=_("Unlock the accounts from {date} on", date=format_short_date(first_on)),
+        subtitle=_("If you change the accounts, you will have to send the accountant a new file."),
+        verb=_("Unlock"),
+        make=lambda values: UnlockAccounts(first_on=first_on, **values),
+        send=page.context.opened.closing.unlock,
+        size=QSize(600, 280),
+        draft_name=f"unlocking:{first_on}",
+    ).begin({})
+
+
+@needs(Permission.MONEY)
+def open_account_numbers_dialog(page: Page, accounts: PeriodAccounts) -> None:
+    """Open the dialog that edits the number of each ledger account."""
+    form = FormWidget()
+    for account in LedgerAccount:
+        form.add(account.value, _(account.label), QLineEdit(), 4)
+    FormDialog(
+        page,
+        form,
+        title=_("Account numbers"),
+        subtitle=_(
+            "Change them only if your accountant asks you to. Each account and category has its own number too."
+        ),
+        verb=_("Save"),
+        send=page.context.opened.closing.set_account_numbers,
+        size=QSize(760, 480),
+        draft_name="accounts",
+        make=lambda values: SetAccountNumbers(
+            numbers={LedgerAccount(key): number for key, number in values.items()}, over=accounts.numbers
+        ),
+    ).begin({account.value: number for account, number in accounts.numbers.items()})
+
+
+class AccountingExportView(Page):
+    """Show a period in three cards: what to check, the accountant's file, and the lock."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.context = context
+        self.accounts: PeriodAccounts | None = None
+        self._tables: dict[AccountingDocumentKind, AccountingTable] = {}
+        self._is_exporting = False
+        self.period = PeriodField(self)
+        self.more = icon_button("more", _("More actions"), on=self._show_more_menu)
+        self.header = PageHeader(_("Accountant’s file"), "", self.period, self.more)
+        self._head = Panel("surface", margins=(24, 10, 24, 10))
+        self._head.add(self.header)
+        self.gaps, self.pieces = ClosingIssuesCard(), ExportDocumentsCard(self.export_rows)
+        self.locking = PeriodLockCard(self.lock_period)
+        self._body = Panel("window", margins=(24, 12, 24, 12))
+        self._body.add(column(self.gaps, self.pieces, self.locking, spacing=12), None)
+        self.empty = EmptyState("table", "")
+        self._stack = make_stack(make_centred_panel(self.empty, "window"), ScrollColumn(self._body))
+        self.setLayout(column(self._head, divider_line(), (self._stack, 1), spacing=0))
+        self.live = LiveQuery(self, context)
+        self.period.chosen.connect(self.show_period)
+        self.gaps.remedy_requested.connect(self._open_remedy)
+        for piece, piece_line in self.pieces.lines.items():
+            piece_line.preview_requested.connect(partial(self.preview_document, piece))
+            piece_line.siren_requested.connect(lambda: self.context.go_to(IdentitySettingsRoute()))
+        self.show_period(None)
+
+    def _open_remedy(self, route: Route) -> None:
+        self.context.go_to(route)
+
+    def _update_tab_order(self) -> None:
+        """Make the tab order follow the cards. Must run again whenever a button is created."""
+        buttons = [child for card in self.focus_areas()[1:] for child in card.findChildren(QAbstractButton)]
+        set_tab_order(self, (self.period, self.more, *buttons))
+
+    # Loading
+
+    def show_period(self, span: AccountingPeriod | None) -> None:
+        """Load and show the accounts of a period.
+
+        With None, the default year is resolved once and stays selected across refreshes.
+        """
+        current_span = [span]
+
+        def load(app: Application) -> tuple[PeriodAccounts, dict[AccountingDocumentKind, AccountingTable]]:
+            accounts = app.closing.accounts(current_span[0])
+            current_span[0] = accounts.span
+            return accounts, build_accounting_tables(accounts)
+
+        self.live.set_query(load, self._show_accounts, on_refused=self._show_load_error)
+
+    def _show_accounts(self, result: tuple[PeriodAccounts, dict[AccountingDocumentKind, AccountingTable]]) -> None:
+        accounts, self._tables = result
+        self.accounts = accounts
+        period_text = format_accounting_period(accounts.span)
+        self.header.subtitle.setText(
+            period_text if accounts.is_over else _("{span} · not over: provisional file", span=period_text)
+        )
+        self.period.show_accounts(accounts)
+        self.empty.set_texts(
+            _("No transactions in {year}", year=accounts.year)
+            if accounts.year
+            else _("No transactions in this period"),
+            _("Choose another period above."),
+        )
+        self.empty.set_actions([])
+        self._stack.setCurrentIndex(0 if accounts.is_empty else 1)
+        self.gaps.show_accounts(accounts)
+        self.pieces.show_tables(accounts, self._tables)
+        self.locking.show_accounts(accounts)
+        if self._body.isVisible():
+            self._update_tab_order()
+
+    def _show_load_error(self, error: UserError) -> None:
+        """Replace the figures, which may be out of date, with the error and a retry button."""
+        self.empty.set_texts(_("The accounts could not be read"), str(error))
+        self.empty.set_actions([button(_("Try again"), "primary", icon="refresh", on=self.live.reload)])
+        self._stack.setCurrentIndex(0)
+
+    # User actions
+
+    def export_rows(self) -> None:
+        """Ask for a destination, then write the accountant's ZIP file with the ticked documents."""
+        accounts, accounting = self.accounts, self.context.opened.closing
+        if accounts is None or accounts.is_empty or self._is_exporting:
+            return
+        target = self.context.ask_save(
+            self, _("Create the file"), build_archive_name(accounts), ((_("ZIP archive"), "*.zip"),)
+        )
+        if target is not None:
+            self._is_exporting = True
+            act(
+                self.context,
+                partial(accounting.export_archive, target, accounts.span, self.pieces.selected_documents()),
+                lane="files",
+                title=_("Making the accountant’s file"),
+                on_done=partial(self._on_exported, accounts, target),
+                owner=self,
+            ).ended.connect(self._on_export_ended)
+
+    def _on_export_ended(self) -> None:
+        self._is_exporting = False
+
+    def _on_exported(self, accounts: PeriodAccounts, target: Path, result: AccountantExportResult) -> None:
+        message = (
+            _("“{name}” created. It is identical to the previous one.", name=target.name) if result.is_same else ""
+        )
+        self.context.notify(
+            message or _("“{name}” made", name=target.name),
+            written=target,
+            action=_("Prepare the e-mail"),
+            on_action=partial(self._prepare_mail, accounts, target),
+        )
+        if accounts.is_over and accounts.locking is None:
+            scroll_into_view(self.locking)
+
+    def _prepare_mail(self, accounts: PeriodAccounts, archive: Path) -> None:
+        """Open a draft in the mail program with the archive attached and no recipient."""
+        context, name, period = self.context, accounts.association.name, format_accounting_period(accounts.span)
+
+        def write(_progress: Progress) -> Path:
+            try:
+                content = read_user_file(archive, MAX_ATTACHMENT_SIZE)
+            except OSError as error:
+                raise UserError(N_("“{name}” was moved or deleted."), name=archive.name) from error
+            check_attachment_size(content, archive.name)
+            attachment = Attachment(name=archive.name, content=content, kind="application/zip")
+            draft = register_temp_path(ensure_private_temp_folder("drafts") / f"{archive.stem}.eml")
+            text = _(
+                "Hello,\n\nPlease find attached our file {span}. Its first page gives the totals, and says what "
+                "is missing.\n\n{name}",
+                span=period,
+                name=name,
+            )
+            subject = _("{name}: accounts {span}", name=name, span=period)
+            write_mail(draft, ComposedMail(name="", email="", subject=subject, text=text, attachments=(attachment,)))
+            return draft
+
+        act(context, write, lane="files", on_done=partial(open_file, context), owner=self)
+
+    def preview_document(self, piece: AccountingDocumentKind) -> None:
+        """Show a print preview of one document of the export, whatever its format in the archive."""
+        accounts, table, association = self.accounts, self._tables[piece], self.context.opened.association
+        assert accounts is not None
+
+        def write(target: Path, progress: Progress) -> int:
+            return write_accounting_table(
+                target, accounts, table, build_letterhead(accounts.association, association.logo()), progress
+            )
+
+        preview_print(self.context, self, write, title=table.title, file_name=f"{table.title}.pdf")
+
+    @needs(Permission.MONEY)
+    def lock_period(self) -> None:
+        """Ask for confirmation, then lock the displayed period. Enter answers « Pas maintenant »."""
+        accounts, accounting = self.accounts, self.context.opened.closing
+        assert accounts is not None
+        message = _("Transactions in this period will no longer be editable. You can unlock it by giving a reason.")
+        if count := len(accounts.gaps):
+            message += " " + ngettext("{count} item is left to check.", "{count} items are left to check.", count)
+        question = _("Lock the accounts until {date}?", date=format_short_date(accounts.span.last_on))
+        if self.context.ask(self, question, message, verb=pgettext("books", "Lock"), safe=_("Not now")):
+            self.pieces.export_button.setFocus()
+            act(self.context, lambda _progress: accounting.lock(accounts.span.last_on))
+
+    def build_more_menu(self) -> QMenu:
+        """Build the menu of rare actions: unlock, edit account numbers, save an earlier export again."""
+        menu, accounts = PlainMenu(self), self.accounts
+        if accounts is not None:
+            is_locked = accounts.locked_until is not None and accounts.locked_until >= accounts.span.first_on
+            unlock = menu.addAction(_("Unlock…"), partial(open_unlock_dialog, self, accounts))
+            unlock.setEnabled(is_locked)
+            menu.addAction(_("Account numbers") + "…", partial(open_account_numbers_dialog, self, accounts))
+            for export in {file.digest: file for file in accounts.files}.values():
+                label = _("Save the file of {date} again…", date=format_short_date(export.made_on))
+                menu.addAction(label, partial(self._save_previous_export, build_archive_name(accounts), export.digest))
+        return menu
+
+    def _save_previous_export(self, name: str, digest: str) -> None:
+        """Save an earlier export exactly as the accountant received it, even if the accounts have changed."""
+        context = self.context
+        if (target := context.ask_save(self, _("Create the file"), name, ((_("ZIP archive"), "*.zip"),))) is not None:
+            message = _("“{name}” created. It is identical to the previous one.", name=target.name)
+            act(
+                context,
+                lambda _progress: context.opened.closing.write_stored_archive(digest, target),
+                lane="files",
+                owner=self,
+                on_done=lambda _none: context.notify(message, written=target),
+            )
+
+    def _show_more_menu(self) -> None:
+        menu = self.build_more_menu()
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        menu.popup(self.more.mapToGlobal(QPoint(self.more.width() - menu.sizeHint().width(), self.more.height())))
+
+    def activate(self) -> None:
+        self.period.setFocus()
+
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
+        return [self._head, self.gaps, self.pieces, self.locking]

@@ -1,0 +1,254 @@
+"""Show and edit the accounts with their opening balances, and the categories."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import date
+from functools import partial
+
+from PySide6.QtWidgets import QLineEdit
+
+from secretariat.application import Application
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_short_date, join_details
+from secretariat.features.accounts_tab.transaction_rows import BookLine
+from secretariat.features.accounts_tab.ui.book_list import BookList
+from secretariat.features.ledger.commands import SaveAccount, SaveFinanceCategory
+from secretariat.features.ledger.routes import TransactionsRoute
+from secretariat.features.ledger.rows import AccountRow, FinanceCategoryRow, TransactionFilter
+from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKind
+from secretariat.ui.actions import act
+from secretariat.ui.kit.columns import Columns
+from secretariat.ui.kit.menus import MenuItem
+from secretariat.ui.kit.record_form import RecordForm
+from secretariat.ui.kit.record_inspector import RecordSummary
+from secretariat.ui.widgets.basic_controls import button, wrap_layout
+from secretariat.ui.widgets.basic_controls import row as build_row
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+
+
+def _add_ledger_number(form: RecordForm, number: str) -> Callable[[], str]:
+    """Add the number that the accountant uses, behind a link. The reader gives an empty text if it is unchanged."""
+    read = form.add_text("ledger_number", _("Number in the accountant’s file"), number)
+    field = form.fields["ledger_number"]
+
+    def reveal() -> None:
+        field.show()
+        more.hide()
+
+    more = button(_("More options"), "link", on=reveal)
+    form.add_widget(wrap_layout(build_row(more, None)))
+    field.hide()
+    form.get_control("ledger_number", QLineEdit).textChanged.connect(reveal)  # a draft was restored
+    return lambda: "" if read() == number else read()
+
+
+def _build_account_command(row: AccountRow) -> SaveAccount:
+    return SaveAccount(
+        id=row.id,
+        version=row.version,
+        name=row.name,
+        kind=row.kind,
+        opening_balance=row.opening_balance,
+        opened_on=row.opened_on,
+        is_closed=row.is_closed,
+    )
+
+
+class AccountsList(BookList[AccountRow]):
+    title = N_("Accounts")
+
+    def show_book(self) -> None:
+        self.show_rows(self.host.book.accounts)
+
+    def add_columns(self, columns: Columns[AccountRow]) -> None:
+        columns.add_name("name", _("Name"), lambda row: row.name, width=200)
+        columns.add_text("kind", _("Type"), self._describe, width=200, stretch=2)
+        columns.add_date("opened_on", _("Starting date"), lambda row: row.opened_on, width=130)
+        columns.add_number(
+            "opening",
+            _("Opening balance"),
+            lambda row: row.opening_balance,
+            lambda row: self.format_amount(row.opening_balance) if row.opened_on else "",
+            kind="amount",
+            width=140,
+        )
+        columns.add_number(
+            "balance",
+            pgettext("account", "Balance"),
+            lambda row: row.balance,
+            lambda row: self.format_amount(row.balance),
+            kind="amount",
+            width=140,
+        )
+
+    @staticmethod
+    def _describe(row: AccountRow) -> str:
+        return _("Closed account") if row.is_closed else _(row.kind.label)
+
+    def summarize(self, row: AccountRow) -> RecordSummary:
+        sections = {pgettext("account", "Balance"): self.format_amount(row.balance)}
+        if row.opened_on is not None:
+            amount, day = self.format_amount(row.opening_balance), format_short_date(row.opened_on)
+            sections[_("Opening balance")] = _("{amount} on {date}", amount=amount, date=day)
+        return RecordSummary(row.name, [self._describe(row)], sections)
+
+    def list_actions(self, row: AccountRow) -> list[MenuItem]:
+        route = TransactionsRoute(TransactionFilter(account_id=row.id))
+        actions = [self.get_edit_action(row)]
+        actions.append((_("See the transactions"), partial(self.context.go_to, route), True))
+        if row.kind is AccountKind.CHEQUES:
+            return actions
+        text = _("Reopen the account") if row.is_closed else _("Close the account")
+        return [*actions, (text, partial(self._toggle_closed, row), self.permission), self.get_delete_action(row)]
+
+    def _toggle_closed(self, row: AccountRow) -> None:
+        if row.balance and not row.is_closed:
+            message = _("This account still holds {amount}. Record a transfer to empty it first.")
+            self.context.notify(message.format(amount=self.format_amount(row.balance)), kind="refused")
+            return
+        command, finance = (
+            replace(_build_account_command(row), is_closed=not row.is_closed),
+            self.context.opened.ledger,
+        )
+        act(self.context, lambda _progress: finance.save_account(command), owner=self)
+
+    def new_record(self) -> None:
+        self._request_edit(None)
+
+    def edit(self, row: AccountRow | None) -> None:
+        form = RecordForm(self.context, "account", row)
+        name = form.add_text("name", _("Name"), row.name if row else "", required=True)
+        is_cheques = row is not None and row.kind is AccountKind.CHEQUES
+        kinds = [(kind, _(kind.label)) for kind in AccountKind if (kind is AccountKind.CHEQUES) == is_cheques]
+        kind = form.add_choice("kind", _("Type"), row.kind if row else AccountKind.SAVINGS, kinds)
+        opening = MoneyEdit(row.opening_balance if row and row.opened_on else None, currency=self.host.book.currency)
+        form.add("opening_balance", _("Opening balance"), opening, 6)
+        opened_on = form.add_date(
+            "opened_on", _("Date of the balances"), row.opened_on if row else None, tense=DateTense.PAST, span=6
+        )
+        number = _add_ledger_number(form, row.ledger_number if row else "")
+        self.open_form(
+            form,
+            _("Account"),
+            lambda: SaveAccount(
+                id=form.record_id,
+                version=form.version,
+                name=name(),
+                kind=kind(),
+                opening_balance=opening.value() or ZERO,
+                opened_on=opened_on(),
+                ledger_number=number(),
+                is_closed=row is not None and row.is_closed,
+            ),
+            self.context.opened.ledger.save_account,
+        )
+
+    def delete(self, app: Application, row: AccountRow) -> None:
+        app.ledger.delete_account(row.id)
+
+
+def open_opening_balances_form(beside: BookList[BookLine], first_on: date) -> None:
+    """Ask what each account held at the start, and what a savings account held if there is none yet."""
+    book, finance = beside.host.book, beside.context.opened.ledger
+    form = RecordForm(beside.context, "opening_balances", None)
+    opened_on = form.add_date("opened_on", _("Date of the balances"), first_on, required=True, tense=DateTense.PAST)
+    accounts = [row for row in book.accounts if not row.is_closed and row.kind is not AccountKind.CHEQUES]
+    commands = {f"balance_{row.id}": _build_account_command(row) for row in accounts if row.opened_on is None}
+    if book.find_account(AccountKind.SAVINGS) is None:
+        commands["savings"] = SaveAccount(name=_(AccountKind.SAVINGS.label), kind=AccountKind.SAVINGS)
+    for key, command in commands.items():
+        hint = "" if command.id else _("Leave empty if you do not have this account.")
+        form.add(key, command.name, MoneyEdit(currency=book.currency), help=hint)
+
+    def build_commands() -> tuple[SaveAccount, ...]:
+        if all(form.value(key) is None for key in commands):
+            raise ValidationError({next(iter(commands)): UserError(N_("Enter the amount."))})
+        return tuple(
+            replace(command, opening_balance=form.value(key), opened_on=opened_on())
+            for key, command in commands.items()
+            if form.value(key) is not None and (command.id or form.value(key))
+        )
+
+    hint = _("Choose the date on which your books start, then enter the balances on that morning.")
+    beside.pane.edit_beside(form, _("Opening balances"), build_commands, finance.save_accounts, hint=hint)
+
+
+class FinanceCategoriesList(BookList[FinanceCategoryRow]):
+    title = N_("Categories")
+
+    def show_book(self) -> None:
+        self.show_rows(self.host.book.categories)
+
+    def get_all_label(self) -> str:
+        return pgettext("transactions", "All")
+
+    def list_filters(self) -> list[tuple[str, str, Callable[[FinanceCategoryRow], bool]]]:
+        return [
+            ("income", pgettext("book", "Income"), lambda row: row.kind is CategoryKind.INCOME),
+            ("expense", _("Expenses"), lambda row: row.kind is CategoryKind.EXPENSE),
+        ]
+
+    def add_columns(self, columns: Columns[FinanceCategoryRow]) -> None:
+        columns.add_name("name", _("Name"), lambda row: row.name)
+        columns.add_text("kind", _("Type"), _describe_category, width=200, stretch=2)
+        columns.add_text(
+            "number", _("Number in the accountant’s file"), lambda row: row.ledger_number, width=240, is_hidden=True
+        )
+
+    def summarize(self, row: FinanceCategoryRow) -> RecordSummary:
+        return RecordSummary(row.name, [_describe_category(row)])
+
+    def list_actions(self, row: FinanceCategoryRow) -> list[MenuItem]:
+        route = TransactionsRoute(TransactionFilter(category_id=row.id))
+        text = _("Unhide") if row.is_hidden else _("Hide from the lists")
+        return [
+            self.get_edit_action(row),
+            (text, partial(self._toggle_hidden, row), self.permission),
+            (_("See the transactions"), partial(self.context.go_to, route), True),
+            *([] if row.key else [self.get_delete_action(row)]),
+        ]
+
+    def _toggle_hidden(self, row: FinanceCategoryRow) -> None:
+        finance = self.context.opened.ledger
+        command = SaveFinanceCategory(
+            id=row.id, version=row.version, name=row.name, kind=row.kind, is_hidden=not row.is_hidden
+        )
+        act(self.context, lambda _progress: finance.save_category(command), owner=self)
+
+    def new_record(self) -> None:
+        self._request_edit(None)
+
+    def edit(self, row: FinanceCategoryRow | None) -> None:
+        form = RecordForm(self.context, "finance_category", row)
+        name = form.add_text("name", _("Name"), row.name if row else "", required=True)
+        kinds = [(kind, _format_kind(kind)) for kind in CategoryKind if not (row and row.key) or kind is row.kind]
+        kind = form.add_choice("kind", _("Type"), row.kind if row else CategoryKind.EXPENSE, kinds)
+        number = _add_ledger_number(form, row.ledger_number if row else "")
+        self.open_form(
+            form,
+            _("Category"),
+            lambda: SaveFinanceCategory(
+                id=form.record_id,
+                version=form.version,
+                name=name(),
+                kind=kind(),
+                ledger_number=number(),
+                is_hidden=row is not None and row.is_hidden,
+            ),
+            self.context.opened.ledger.save_category,
+        )
+
+    def delete(self, app: Application, row: FinanceCategoryRow) -> None:
+        app.ledger.delete_category(row.id)
+
+
+def _format_kind(kind: CategoryKind) -> str:
+    return pgettext("transaction", "Income") if kind is CategoryKind.INCOME else pgettext("book", "Expense")
+
+
+def _describe_category(row: FinanceCategoryRow) -> str:
+    return join_details(_format_kind(row.kind), pgettext("category", "hidden") if row.is_hidden else "")

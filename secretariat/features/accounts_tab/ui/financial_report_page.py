@@ -1,0 +1,388 @@
+"""Show the financial report of a year, with its budget."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from decimal import Decimal
+from functools import partial
+from itertools import pairwise
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QGridLayout, QLabel, QPushButton, QWidget
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money, format_short_day_month
+from secretariat.core.money import get_currency
+from secretariat.core.roles import Permission
+from secretariat.core.routes import Route
+from secretariat.features.accounts_tab.report_service import FinancialReportDetail, FinancialReportService
+from secretariat.features.accounts_tab.transaction_routes import ReceivablesRoute
+from secretariat.features.ledger.report_tables import (
+    ReportCell,
+    ReportTable,
+    build_balance_tables,
+    build_result_tables,
+    describe_basis,
+    format_report_dates,
+    format_report_title,
+)
+from secretariat.features.ledger.routes import FinancialReportRoute, TransactionsRoute
+from secretariat.features.ledger.rows import ReceivableFilter
+from secretariat.features.ledger.rows.financial_report import FinancialReport
+from secretariat.features.ledger.rules import AccountingBasis
+from secretariat.features.meetings.routes import MeetingRoute
+from secretariat.ui import theme
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.icons import set_icon
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page
+from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs, restrict
+from secretariat.ui.save_file import write_file
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    divider_line,
+    label,
+    row,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
+
+_AMOUNT_WIDTH, _SIDE_BY_SIDE_WIDTH = 118, 1200
+CellPosition = tuple[int, int, int]  # table, line, column
+
+
+class BudgetEdit(MoneyEdit):
+    """Edit one budget, and call ``save`` when the user leaves it changed."""
+
+    def __init__(self, context: UiContext, save: Callable[[Decimal | None], object]) -> None:
+        super().__init__()
+        self._context, self._save, self._saved = context, save, self.value()
+        self.setAlignment(Qt.AlignmentFlag.AlignRight)
+        self.setFixedWidth(theme.current().px(_AMOUNT_WIDTH))
+        self.editingFinished.connect(self.commit)
+        self.returnPressed.connect(self._go_down)
+
+    def show_saved(self, amount: Decimal | None, currency: str) -> None:
+        """Show the stored amount, unless the user has typed another."""
+        if self.value() == self._saved and (self._saved is not None or not self.text().strip()):
+            self.set_currency(get_currency(currency))
+            self.set_value(amount)
+        self._saved = amount
+
+    def commit(self) -> None:
+        try:
+            amount = self.checked_value()
+        except UserError as error:
+            self._show_refusal(error)
+            return
+        set_prop(self, state="")
+        if amount != self._saved:
+            former, self._saved = self._saved, amount
+
+            def on_refused(error: UserError) -> None:
+                self._saved = former
+                self._show_refusal(error)
+
+            act(self._context, lambda _progress: self._save(amount), on_refused=on_refused, owner=self)
+
+    def _go_down(self) -> None:
+        if self.value() is not None or not self.text().strip():
+            self.focusNextChild()
+
+    def _show_refusal(self, error: UserError) -> None:
+        set_prop(self, state="error")
+        self._context.notify(str(error), kind="refused")
+
+
+class ReportTablesCard(CardPanel):
+    """Show tables of the report in one grid. Its widgets are kept while the lines stay, so typing is not disturbed."""
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__(spacing=4)
+        self._context, self._tables, self._shape = context, list[ReportTable](), list[object]()
+        self._body = QWidget()
+        self.add(self._body)
+        self.cells: dict[CellPosition, QPushButton | QLabel | BudgetEdit] = {}
+        self._labels: dict[tuple[int, int], QLabel] = {}
+
+    def show_tables(self, tables: Sequence[ReportTable], currency: str) -> None:
+        self._tables = list(tables)
+        shape: list[object] = [
+            (table.headers, [[cell.budget_key for cell in line.cells] for line in table.lines]) for table in tables
+        ]
+        if shape != self._shape:
+            self._shape = shape
+            self._build_grid()
+        for (table_index, line_index), name in self._labels.items():
+            name.setText(tables[table_index].lines[line_index].label)
+        for position, widget in self.cells.items():
+            cell = self._get_cell(position)
+            text = "" if cell.amount is None else format_money(cell.amount, currency)
+            if isinstance(widget, BudgetEdit):
+                widget.show_saved(cell.amount, currency)
+                widget.setAccessibleName(self._format_name(position))
+            else:
+                widget.setText(text)
+                widget.setAccessibleName(f"{self._format_name(position)} {text}")
+                widget.setVisible(bool(text))
+
+    def _build_grid(self) -> None:
+        grid, self.cells, self._labels = QGridLayout(), {}, {}
+        grid.setContentsMargins(0, 0, 0, 0)
+        grid.setHorizontalSpacing(8)
+        grid.setVerticalSpacing(2)
+        grid.setColumnStretch(0, 1)
+        width, right = max(len(table.headers) for table in self._tables), Qt.AlignmentFlag.AlignRight
+        for table_index, table in enumerate(self._tables):
+            first_column = 1 + width - len(table.headers)
+            if table_index:
+                grid.setRowMinimumHeight(grid.rowCount(), 12)
+            if table.title:
+                grid.addWidget(label(table.title, "sub"), top := grid.rowCount(), 0)
+                for index, header in enumerate(table.headers, start=first_column):
+                    grid.addWidget(_pad(label(header, "small")), top, index, right)
+                    grid.setColumnMinimumWidth(index, theme.current().px(_AMOUNT_WIDTH - 14))
+            for line_index, line in enumerate(table.lines):
+                if line.is_total:
+                    grid.addWidget(divider_line(), grid.rowCount(), 0, 1, width + 1)
+                name = self._labels[table_index, line_index] = ElidedLabel("", "strong" if line.is_total else "")
+                grid.addWidget(name, top := grid.rowCount(), 0, 1, first_column)
+                for index, cell in enumerate(line.cells):
+                    position = (table_index, line_index, index)
+                    self.cells[position] = self._build_cell(position, cell, is_total=line.is_total)
+                    grid.addWidget(self.cells[position], top, first_column + index, right)
+        former, self._body = self._body, wrap_layout(grid)
+        self.content.removeWidget(former)
+        former.hide()
+        former.deleteLater()
+        self.content.insertWidget(0, self._body)
+        self._body.show()
+        # Tab and Enter go down a column, as one types a budget.
+        in_order = [self.cells[position] for position in sorted(self.cells, key=lambda at: (at[2], at))]
+        for first, second in pairwise(widget for widget in in_order if not isinstance(widget, QLabel)):
+            QWidget.setTabOrder(first, second)
+
+    def _build_cell(
+        self, position: CellPosition, cell: ReportCell, *, is_total: bool
+    ) -> QPushButton | QLabel | BudgetEdit:
+        if cell.budget_key is not None:
+            edit = BudgetEdit(self._context, partial(self._context.opened.ledger.set_budget, *cell.budget_key))
+            restrict(Permission.MONEY, edit)
+            return edit
+        if cell.filter is None:
+            return _pad(label("", "strong" if is_total else ""))
+        link = button("", "link", on=partial(self._open, position), compact=True, tip=_("See the transactions"))
+        link.setProperty("total", is_total)
+        return link
+
+    def _get_cell(self, position: CellPosition) -> ReportCell:
+        return self._tables[position[0]].lines[position[1]].cells[position[2]]
+
+    def _format_name(self, position: CellPosition) -> str:
+        table = self._tables[position[0]]
+        return f"{table.lines[position[1]].label} · {table.headers[position[2]]}"
+
+    def _open(self, position: CellPosition) -> None:
+        chosen, table = self._get_cell(position).filter, self._tables[position[0]]
+        if isinstance(chosen, ReceivableFilter):
+            self._context.go_to(ReceivablesRoute(chosen, self._format_name(position)))
+        elif chosen is not None:
+            self._context.go_to(TransactionsRoute(chosen, table.lines[position[1]].label))
+
+
+def _pad(text: QLabel) -> QLabel:
+    """Align a label's right edge with the text of the links in its column."""
+    text.setContentsMargins(0, 0, 4, 0)
+    return text
+
+
+class FinancialReportPage(Page):
+    """Show a year's income, expenses and balances. Each figure opens its transactions."""
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.setProperty("panel", "window")
+        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        self.context = context
+        self.detail: FinancialReportDetail | None = None
+        self._shown_ids: set[int] = set()  # a category stays on the page while its budget is being retyped
+        self._live = LiveQuery(self, context)
+        self.years = with_accessible_name(ComboField(), _("Year"))
+        self.years.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
+        self.dates, self.basis_text = ElidedLabel("", "small"), label("", "small", wrap=True)
+        self.basis_button = button("", "link", on=self.switch_basis, compact=True)
+        self.attach_button = button("", "primary", icon="link", on=self.attach_to_assembly)
+        self.all_button = button(_("Show all categories"), "link", on=self.show_all_categories, compact=True)
+        self.results, self.balances = ReportTablesCard(context), ReportTablesCard(context)
+        self.results.add(row(self.all_button, None), None)
+        self.balances.add(12, self.basis_text, row(self.basis_button, None), None)
+        head = Panel("surface", margins=(20, 12, 16, 12))
+        excel = button("Excel", icon="table", on=self.export_rows, tip=_("Export to Excel"))
+        pdf = button("PDF", icon="file", on=self.print_rows)
+        title = label(_("Financial report"), "title")
+        head.add(row(title, self.years, (self.dates, 1), pdf, excel, self.attach_button, spacing=10))
+        self._cards = row((self.results, 3), (self.balances, 2), spacing=16)
+        scroller = ScrollColumn(wrap_layout(column(self._cards, None, margins=(20, 16))))
+        self.setLayout(column(head, divider_line(), (scroller, 1), spacing=0))
+        self.attach_button.hide()
+        self.years.activated.connect(self._on_year_chosen)
+        self.show_year(None)
+
+    def go_to(self, route: Route) -> None:
+        if isinstance(route, FinancialReportRoute) and route.year is not None:
+            self.show_year(route.year)
+        self.activate()
+
+    def activate(self) -> None:
+        (self.focusWidget() or self.years).setFocus()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Put the balances under the result in a narrow window."""
+        is_wide = self.width() >= theme.current().px(_SIDE_BY_SIDE_WIDTH)
+        directions = self._cards.Direction
+        self._cards.setDirection(directions.LeftToRight if is_wide else directions.TopToBottom)
+
+    def show_year(self, year: int | None) -> None:
+        """Load and show a year. The default one is chosen once, so that later changes do not switch it."""
+        chosen = [year]
+
+        def read(app: Application) -> FinancialReportDetail:
+            service = app.service(FinancialReportService)
+            chosen[0] = shown = chosen[0] or service.choose_year()
+            return service.detail(shown)
+
+        self._live.set_query(read, self._show)
+
+    def _on_year_chosen(self) -> None:
+        self.show_year(self.years.value())
+
+    def _show(self, detail: FinancialReportDetail) -> None:
+        report, assembly = detail.report, detail.assembly
+        if self.detail is None or self.detail.report.year != report.year:
+            self._shown_ids.clear()
+        elif isinstance(self.focusWidget(), BudgetEdit):
+            self._shown_ids |= {category.id for category in self.detail.report.categories if category.is_used}
+        self.detail = detail
+        self.years.set_options([(year, report.format_year(year - report.year)) for year in detail.years])
+        self.years.set_value(report.year)
+        self.dates.setText(format_report_dates(report))
+        self.basis_text.setText(describe_basis(report))
+        is_cash = report.basis is AccountingBasis.CASH
+        self.basis_button.setText(_("Count unpaid amounts too") if is_cash else _("Count only what is paid"))
+        self.results.show_tables(build_result_tables(report, self._shown_ids), report.currency)
+        self.balances.show_tables(build_balance_tables(report), report.currency)
+        self.all_button.setVisible(
+            any(not (row.is_used or row.is_hidden or row.id in self._shown_ids) for row in report.categories)
+        )
+        self.attach_button.setVisible(assembly is not None)
+        if assembly is not None:
+            day = format_short_day_month(assembly.held_on)
+            if assembly.is_up_to_date:
+                self.attach_button.setText(_("Attached to the AGM of {day}", day=day))
+            elif assembly.file_name:
+                self.attach_button.setText(_("Update for the AGM of {day}", day=day))
+            else:
+                self.attach_button.setText(_("Attach to the AGM of {day}", day=day))
+            set_prop(self.attach_button, kind="link" if assembly.is_up_to_date else "primary")
+            set_icon(self.attach_button, "link")
+
+    def show_all_categories(self) -> None:
+        """Add the categories that are not in use, so that they can be given a budget."""
+        if self.detail is not None:
+            self._shown_ids |= {category.id for category in self.detail.report.categories if not category.is_hidden}
+            self._show(self.detail)
+
+    @needs(Permission.MONEY)
+    def switch_basis(self) -> None:
+        if self.detail is not None:
+            is_cash, service = self.detail.report.basis is AccountingBasis.CASH, self.context.opened.ledger
+            basis = AccountingBasis.ACCRUAL if is_cash else AccountingBasis.CASH
+            act(self.context, lambda _progress: service.set_basis(basis), owner=self)
+
+    @needs(Permission.COMMON)
+    def attach_to_assembly(self) -> None:
+        """Add the PDF to the documents of the coming assembly; once it is there, open that assembly."""
+        if self.detail is None or (assembly := self.detail.assembly) is None:
+            return
+        context, report = self.context, self.detail.report
+        if assembly.is_up_to_date:
+            context.go_to(MeetingRoute(assembly.id))
+            return
+        years = {"shown": report.format_year(), "approved": report.format_year(assembly.year - report.year)}
+        if (
+            assembly.year != report.year
+            and not assembly.file_name
+            and not context.ask(
+                self,
+                _("Attach the report of {shown}?", shown=years["shown"]),
+                _("This assembly approves the accounts of {approved}, not those of {shown}.", **years),
+                verb=_("Attach anyway"),
+                is_final=False,
+            )
+        ):
+            return
+        if assembly.file_name not in ("", f"{format_report_title(report)}.pdf") and not context.ask(
+            self,
+            _("Replace “{name}”?", name=assembly.file_name),
+            _("That file is the financial report of this assembly for now."),
+            verb=_("Replace"),
+            is_final=False,
+        ):
+            return
+        self._commit_typing()
+        service = context.opened.service(FinancialReportService)
+        act(context, lambda _progress: service.attach_to_assembly(report.year, assembly.id), owner=self)
+
+    def print_rows(self) -> None:
+        """Open the print preview of the report."""
+        self._with_reloaded_report(self._preview)
+
+    def export_rows(self) -> None:
+        """Ask for a file, then write the report as a workbook."""
+        self._with_reloaded_report(self._save_workbook)
+
+    def _commit_typing(self) -> None:
+        if isinstance(typing := self.focusWidget(), BudgetEdit):
+            typing.commit()
+
+    def _with_reloaded_report(self, call: Callable[[FinancialReport], object]) -> None:
+        """Pass a reloaded report to ``call``, so that it includes the budget just typed."""
+        if self.detail is not None:
+            self._commit_typing()
+            service, year = self.context.opened.ledger, self.detail.report.year
+            act(self.context, lambda _progress: service.report(year), on_done=call, owner=self)
+
+    def _preview(self, report: FinancialReport) -> None:
+        service, title = self.context.opened.ledger, format_report_title(report)
+        preview_print(
+            self.context,
+            self,
+            lambda target, _progress: service.write_report_pdf(report, target),
+            title=title,
+            file_name=f"{title}.pdf",
+            progress_title=_("Creating the report"),
+        )
+
+    def _save_workbook(self, report: FinancialReport) -> None:
+        context, name = self.context, f"{format_report_title(report)}.xlsx"
+        if (target := context.ask_save(self, _("Save as"), name, [(_("Excel workbook"), "*.xlsx")])) is not None:
+            service = context.opened.ledger
+            write_file(
+                context,
+                target,
+                lambda _progress: service.write_report_workbook(report, target),
+                title=_("Creating the report"),
+                owner=self,
+                format_message=lambda _nothing: _("“{name}” saved", name=target.name),
+            )

@@ -1,0 +1,167 @@
+"""Show what is to be received and paid: dues, places, subsidies, sales, bills, expense claims and VAT."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from decimal import Decimal
+from functools import partial
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_short_date, join_details
+from secretariat.core.roles import Permission
+from secretariat.core.routes import EventRoute, Route
+from secretariat.features.accounts_tab.ui.book_list import BookHost, BookList
+from secretariat.features.accounts_tab.ui.transaction_forms import FormSetting, ReceivableForm
+from secretariat.features.dues.routes import MemberDuesRoute, SendReceivableRemindersRoute, SendRemindersRoute
+from secretariat.features.ledger.routes import InvoiceReceivablesRoute, TransactionsRoute
+from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow, TransactionFilter
+from secretariat.features.ledger.rules import ZERO, CategoryKind, ReceivableKind
+from secretariat.ui.kit.columns import Columns
+from secretariat.ui.kit.menus import MenuItem
+from secretariat.ui.kit.record_inspector import RecordSummary
+from secretariat.ui.permissions import needs
+
+
+class ReceivablesList(BookList[ReceivableRow]):
+    title = N_("To receive and to pay")
+
+    def __init__(self, host: BookHost) -> None:
+        super().__init__(host)
+        self._is_filtered = False
+        self._chip = self.list.chips.add_field("other", _("Filter"))
+        self._chip.clicked.connect(self._remove_filter)
+        self._chip.removed.connect(self._remove_filter)
+        self.list.chips.show_field("other", False)
+        self.list.table.activated_row.disconnect()
+        self.list.table.activated_row.connect(self._run_first_action)
+
+    def set_filter(self, chosen: ReceivableFilter, title: str = "") -> None:
+        """Show the receivables that match a filter; without one, those of the page's overview."""
+        self._is_filtered = chosen != ReceivableFilter()
+        self._chip.set_value(title or (format_short_date(chosen.on) if chosen.on else _("Selection")))
+        self.list.chips.show_field("other", self._is_filtered)
+        self.list.clear_filters()
+        if self._is_filtered:
+            self.live.set_query(lambda app: app.ledger.receivables(chosen), self.show_rows)
+        else:
+            self.live.clear()
+            self.show_book()
+
+    def _remove_filter(self) -> None:
+        self.set_filter(ReceivableFilter())
+
+    def show_book(self) -> None:
+        if not self._is_filtered:
+            # A club's dues for the next season can be paid already, but are not owed before it starts.
+            today = self.context.today()
+            owed = self.host.book.owed
+            self.show_rows([row for row in owed if row.kind is not ReceivableKind.DUE or row.called_on <= today])
+
+    def list_filters(self) -> list[tuple[str, str, Callable[[ReceivableRow], bool]]]:
+        return [
+            ("receivable", pgettext("book", "To receive"), lambda row: row.balance > 0),
+            ("payable", pgettext("book", "To pay"), lambda row: row.balance < 0),
+        ]
+
+    def get_all_label(self) -> str:
+        return pgettext("transactions", "All")
+
+    def add_columns(self, columns: Columns[ReceivableRow]) -> None:
+        columns.add_name("name", _("Name"), lambda row: row.name, width=180, min_width=110)
+        columns.add_text("label", pgettext("book", "Label"), lambda row: row.label, width=200, min_width=100, stretch=4)
+        columns.add_text("category", _("Category"), lambda row: row.category, width=150, min_width=80, stretch=2)
+        columns.add_date("due_on", _("Payment deadline"), lambda row: row.due_on, width=112)
+        for sign, key, title in ((1, "in", pgettext("book", "To receive")), (-1, "out", pgettext("book", "To pay"))):
+            columns.add_number(
+                key, title, partial(_get_balance, sign), partial(self._format_balance, sign), kind="amount", width=116
+            )
+
+    def _format_balance(self, sign: int, row: ReceivableRow) -> str:
+        return self.format_amount(amount) if (amount := _get_balance(sign, row)) else ""
+
+    def format_footer(self, rows: Sequence[ReceivableRow]) -> str:
+        to_receive, to_pay = (
+            self.format_amount(sum((_get_balance(sign, row) or ZERO for row in rows), ZERO)) for sign in (1, -1)
+        )
+        totals = _("To receive: {to_receive} · To pay: {to_pay}", to_receive=to_receive, to_pay=to_pay)
+        return join_details(ngettext("{count} line", "{count} lines", len(rows)), totals)
+
+    def summarize(self, row: ReceivableRow) -> RecordSummary:
+        sections = {
+            _("Owed by") if row.amount > 0 else _("Owed to"): row.name,
+            _("Amount"): self.format_amount(abs(row.amount)),
+            _("Paid already"): self.format_amount(abs(row.paid)) if row.paid else "",
+            _("Category"): row.category,
+        }
+        return RecordSummary(row.label, [format_short_date(row.called_on), row.reference], sections)
+
+    def list_actions(self, row: ReceivableRow) -> list[MenuItem]:
+        def link(text: str, route: Route) -> MenuItem:
+            return text, partial(self.context.go_to, route), True
+
+        actions: list[MenuItem] = []
+        if row.balance:
+            kind = CategoryKind.INCOME if row.balance > 0 else CategoryKind.EXPENSE
+            actions.append(
+                (_("Record the payment…"), partial(self.host.start_transaction, kind, row), Permission.MONEY)
+            )
+        if row.kind is ReceivableKind.OTHER:
+            actions.append(self.get_edit_action(row))
+        elif row.kind is ReceivableKind.DUE and row.party_id is not None:
+            actions.append(link(_("See the dues"), MemberDuesRoute(row.party_id)))
+        if row.event_id is not None:
+            actions.append(link(_("See the event"), EventRoute(row.event_id)))
+        if row.amount > 0 and row.kind is not ReceivableKind.GRANT and not row.is_cancelled:
+            if "invoices" in self.context.features:
+                actions.append(link(_("Invoice…"), InvoiceReceivablesRoute((row.id,))))
+            if row.balance > 0 and row.kind is ReceivableKind.DUE and row.party_id is not None:
+                actions.append(link(_("Send a reminder…"), SendRemindersRoute((row.party_id,))))
+            elif row.balance > 0:
+                actions.append(link(_("Send a reminder…"), SendReceivableRemindersRoute((row.id,))))
+        if row.paid:
+            route = TransactionsRoute(TransactionFilter(receivable_id=row.id), row.reference)
+            actions.append(link(_("See the payments"), route))
+        if row.kind is ReceivableKind.OTHER and row.balance:
+            actions.append((_("No longer owed"), *self.get_delete_action(row)[1:]))
+        return actions
+
+    def _run_first_action(self, row: ReceivableRow) -> None:
+        for _text, call, is_possible in self.list_actions(row)[:1]:
+            if is_possible:
+                call()
+
+    @needs(Permission.MONEY)
+    def new_record(self) -> None:
+        self.start(CategoryKind.EXPENSE)
+
+    @needs(Permission.MONEY)
+    def start(self, kind: CategoryKind, edited: ReceivableRow | None = None) -> None:
+        """Open the form of a sale or a promise (income), or of a bill or an expense claim (expense)."""
+
+        def show_form(setting: FormSetting) -> None:
+            form = ReceivableForm(setting, kind, edited)
+            if kind is CategoryKind.INCOME:
+                title, hint = _("Amount to receive"), _("For example a sale, a room let or a sponsor’s promise.")
+            else:
+                title, hint = _("Amount to pay"), _("For example a supplier’s bill or a volunteer’s expense claim.")
+            self.open_form(form, title, form.build_command, self.context.opened.ledger.save_receivable, hint=hint)
+
+        self.host.prepare_form(show_form)
+
+    def edit(self, row: ReceivableRow | None) -> None:
+        if row is not None and row.kind is ReceivableKind.OTHER:
+            self.start(CategoryKind.INCOME if row.amount > 0 else CategoryKind.EXPENSE, row)
+        else:
+            message = _("To change this amount, open its due, event or grant.")
+            self.context.notify(message, kind="refused")
+
+    def delete(self, app: Application, row: ReceivableRow) -> None:
+        if row.kind is ReceivableKind.VAT:
+            raise UserError(N_("VAT is calculated from your invoices. It cannot be deleted."))
+        app.ledger.cancel_receivable(row.id)
+
+
+def _get_balance(sign: int, row: ReceivableRow) -> Decimal | None:
+    return max(row.balance * sign, ZERO) or None

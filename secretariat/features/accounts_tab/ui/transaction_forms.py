@@ -1,0 +1,534 @@
+"""Build the forms of the page « Opérations »: income and expenses, transfers, and what is owed."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+from PySide6.QtCore import QSize, Signal
+from PySide6.QtWidgets import QLineEdit, QPushButton
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_money, join_details
+from secretariat.core.text_normalization import name_key
+from secretariat.features.accounts_tab.transaction_rows import BookChoices, BookOverview
+from secretariat.features.ledger.commands import SaveFinanceCategory, SaveReceivable, SaveTransaction, SplitDraft
+from secretariat.features.ledger.rows import ReceivableRow, TransactionFilter, TransactionRow
+from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKind, PaymentMethod, ReceivableKind
+from secretariat.features.ledger.ui.shared.pickers import AccountComboBox, CategoryComboBox
+from secretariat.features.members.rows import PayerRow
+from secretariat.ui.kit.record_form import RecordForm, open_record_dialog
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+
+_NEW_CATEGORY = -1
+_EXTRA_CATEGORY_COUNT = 5
+_METHODS = {AccountKind.CHEQUES: PaymentMethod.CHEQUE, AccountKind.CASH: PaymentMethod.CASH}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FormSetting:
+    """Hold what a form offers and starts from. ``labels`` maps earlier labels to their category ids."""
+
+    page: Page
+    book: BookOverview
+    choices: BookChoices
+    on: date
+    defaults: TransactionFilter
+    labels: Mapping[str, int]
+
+
+class CounterpartyEdit(QLineEdit):
+    """Take the name of a member or a debtor, completed while typing, or of anybody else."""
+
+    def __init__(self, payers: Sequence[PayerRow], owed: Sequence[ReceivableRow]) -> None:
+        super().__init__()
+        counts = Counter(payer.name for payer in payers)
+        self._labels = {
+            payer.party_id: payer.name if counts[payer.name] == 1 else join_details(payer.name, payer.number)
+            for payer in payers
+        }
+        self._labels = {row.party_id: row.name for row in owed if row.party_id} | self._labels
+        self._ids = {self._build_key(label): party_id for party_id, label in self._labels.items()}
+        names = dict.fromkeys([*self._labels.values(), *(row.name for row in owed if row.name and not row.party_id)])
+        self.setCompleter(make_completer(list(names), self, _("Members found")))
+
+    @staticmethod
+    def _build_key(name: str) -> frozenset[str]:
+        return frozenset(map(name_key, name.split()))
+
+    def show_person(self, party_id: int | None, name: str) -> None:
+        """Show somebody, who may be in the directory without being a member."""
+        if party_id is not None and party_id not in self._labels and name:
+            self._labels[party_id], self._ids[self._build_key(name)] = name, party_id
+        self.setText(self._labels.get(party_id or 0, name))
+
+    @property
+    def party_id(self) -> int | None:
+        return self._ids.get(self._build_key(self.text()))
+
+    @property
+    def other_name(self) -> str:
+        """Return the typed name if it is not in the directory, else an empty string."""
+        return "" if self.party_id else self.text().strip()
+
+    def check(self, _value: object) -> tuple[str, str] | None:
+        """Say that a name was not recognised, since a misspelt member would go unnoticed."""
+        return ("help", _("This name is not a member’s. It is kept as you typed it.")) if self.other_name else None
+
+
+class ReceiptButton(QPushButton):
+    """Choose a file; the value is its path, or an empty string."""
+
+    value_changed = Signal(object)
+
+    def __init__(self, page: Page, current_name: str) -> None:
+        super().__init__()
+        self._page, self._current_name = page, current_name
+        self.setProperty("kind", "secondary")
+        self.setAutoDefault(False)
+        self.setMinimumWidth(120)  # a long file name must not widen the form
+        self.set_value("")
+        self.clicked.connect(self._choose)
+
+    def value(self) -> str:
+        return self._path
+
+    def set_value(self, path: str) -> None:
+        self._path = path
+        self.setText((Path(path).name or self._current_name or _("Choose a file…")).replace("&", "&&"))
+
+    def _choose(self) -> None:
+        if path := self._page.context.ask_open(self, _("Attach a receipt")):
+            self.set_value(str(path))
+            self.value_changed.emit(path)
+
+
+class BookForm(RecordForm):
+    """Provide the fields that the forms of the book share; ``update_fields`` shows those that the input calls for."""
+
+    def prepare(self, setting: FormSetting) -> None:
+        self.setting, self.book = setting, setting.book
+        self._pickers: list[CategoryComboBox] = []
+        self.changed.connect(self._on_changed)
+
+    def _on_changed(self, _key: str) -> None:
+        self.update_fields()
+
+    def update_fields(self) -> None:
+        """Show or hide fields after a change."""
+
+    def restore_draft(self, draft: Mapping[str, Any]) -> None:
+        super().restore_draft(draft)
+        self.update_fields()
+
+    def show_field(self, key: str, is_shown: bool) -> None:
+        self.fields[key].setVisible(is_shown)
+        if not is_shown:
+            self.fields[key].set_state("")
+
+    def add_amount(self, key: str, label: str, amount: Decimal | None, span: int, *, is_main: bool = True) -> None:
+        """Add an amount; the main one is required and above zero."""
+        self.add(key, label, MoneyEdit(amount, currency=self.book.currency), span)
+        if is_main:
+            self.set_required(key, True, _("Enter the amount."))
+            self.set_check(key, lambda value: None if value > 0 else ("error", _("Enter an amount above zero.")))
+
+    def add_person(self, label: str, party_id: int | None, name: str) -> CounterpartyEdit:
+        edit = CounterpartyEdit(self.setting.choices.payers, self.book.owed)
+        edit.show_person(party_id, name)
+        self.add("party_id", label, edit, check=edit.check)
+        return edit
+
+    def add_account(self, key: str, label: str, account_id: int | None) -> AccountComboBox:
+        picker = AccountComboBox()
+        picker.set_accounts(self.book.accounts, account_id)
+        self.add(key, label, picker)
+        return picker
+
+    def add_event(self, event_id: int | None) -> None:
+        self.add_choice("event_id", _("Event"), event_id, [(None, ""), *self.setting.choices.events])
+
+    def add_category(self, key: str, label: str, kind: CategoryKind, category_id: int | None, span: int = 12) -> None:
+        """Add a choice of category whose last line adds a new one."""
+        picker = CategoryComboBox()
+        picker.set_categories(self.book.categories, kind, category_id)
+        picker.addItem(_("+ New category…"), _NEW_CATEGORY)
+        picker.activated.connect(lambda _index: self._on_category_chosen(key, kind))
+        self._pickers.append(picker)
+        self.add(key, label, picker, span)
+
+    def _on_category_chosen(self, key: str, kind: CategoryKind) -> None:
+        picker = self.get_control(key, CategoryComboBox)
+        if picker.value() != _NEW_CATEGORY:
+            return
+        picker.set_value(None)
+
+        def choose(category_id: int, name: str) -> None:
+            for other in self._pickers:
+                other.insertItem(other.count() - 1, name, category_id)
+            picker.set_value(category_id)
+            self.validate(key)
+            self.changed.emit(key)
+            self.focus(key)
+
+        ask_new_category(self.setting.page, kind, choose)
+
+
+def ask_new_category(page: Page, kind: CategoryKind, then: Callable[[int, str], object]) -> None:
+    """Ask for the name of a category and add it; ``then`` receives its id and name."""
+    form = RecordForm(page.context, f"new_category:{kind}", None)
+    name = form.add_text("name", _("Name"), "", required=True)
+    open_record_dialog(
+        page,
+        form,
+        _("New category"),
+        lambda: SaveFinanceCategory(name=name(), kind=kind),
+        page.context.opened.ledger.save_category,
+        size=QSize(480, 260),
+        then=lambda category_id: then(category_id, name()),
+    )
+
+
+class TransactionForm(BookForm):
+    """Enter or correct an income or an expense.
+
+    The amount first settles the chosen receivable, then the further categories; the first category takes the rest.
+    Splits that the form cannot show, such as a second receivable, are kept as they are.
+    """
+
+    def __init__(
+        self, setting: FormSetting, kind: CategoryKind, edited: TransactionRow | None, settled: ReceivableRow | None
+    ) -> None:
+        super().__init__(setting.page.context, f"{kind}:{settled.id}" if settled else kind, edited)
+        self.prepare(setting)
+        self._edited, self._sign = edited, 1 if kind is CategoryKind.INCOME else -1
+        splits = edited.splits if edited else ()
+        self._parts = [split for split in splits if split.receivable_id is None and split.account_id is None]
+        others = [split for split in splits if split not in self._parts]
+        self._owed = {owed.id: owed for owed in self.book.owed if owed.balance * self._sign > 0}
+        if edited and others and others[0].receivable_kind not in (None, ReceivableKind.CREDIT):
+            settled = self._reopen_receivable(edited, others.pop(0).receivable_id)
+        self._kept = [SplitDraft(split.amount, split.receivable_id, None, split.account_id) for split in others]
+        self._extra_count = max(len(self._parts) - 1, 0)
+        self._is_expanded = bool(self._extra_count or (edited and (edited.note or edited.name)))
+        self._add_main_fields(kind, settled)
+        self._add_other_fields(kind)
+        self.changed.connect(self._suggest_category)
+        self.update_fields()
+
+    def _reopen_receivable(self, edited: TransactionRow, receivable_id: int | None) -> ReceivableRow:
+        """Offer the receivable that the edited transaction settles, as it would be without that transaction."""
+        split = next(split for split in edited.splits if split.receivable_id == receivable_id)
+        assert split.receivable_id is not None
+        assert split.receivable_kind is not None
+        still_open = self._owed.get(split.receivable_id)
+        reopened = self._owed[split.receivable_id] = ReceivableRow(
+            id=split.receivable_id,
+            version=0,
+            kind=split.receivable_kind,
+            reference=split.reference,
+            description=split.destination,
+            party_id=edited.party_id,
+            name=edited.name,
+            category_id=split.category_id,
+            category=split.destination,
+            event_id=split.event_id,
+            grant_id=split.grant_id,
+            called_on=edited.booked_on,
+            due_on=edited.booked_on,
+            is_cancelled=False,
+            amount=split.amount + (still_open.balance if still_open and not self._parts else ZERO),
+            paid=ZERO,
+        )
+        return reopened
+
+    def _add_main_fields(self, kind: CategoryKind, settled: ReceivableRow | None) -> None:
+        edited, defaults = self._edited, self.setting.defaults
+        self._person_source = source = edited or settled
+        description = source.description if source and source.description != source.name else ""
+        self.add_date(
+            "paid_on", _("Date"), edited.booked_on if edited else self.setting.on, tense=DateTense.PAST, span=6
+        )
+        self.set_required("paid_on", True)
+        amount = edited.amount if edited else settled.balance if settled else None
+        self.add_amount("amount", _("Amount"), amount and abs(amount), 6)
+        if kind is CategoryKind.INCOME:
+            self._add_person(_("Received from"))
+        self._offers = ComboField(self._list_offers([settled] if settled else []))
+        self._offers.set_value(settled.id if settled else None)
+        self.add("receivable_id", _("Amount owed that it pays"), self._offers)
+        self.add_text("description", pgettext("book", "Label"), description, suggestions=self.setting.labels)
+        of_kind = {category.id for category in self.book.categories if category.kind is kind}
+        category_id = defaults.category_id if defaults.category_id in of_kind else None
+        self.add_category(
+            "category_id", _("Category"), kind, self._parts[0].category_id if self._parts else category_id
+        )
+        picker = self.add_account("account_id", _("Account"), edited.account_id if edited else defaults.account_id)
+        cheques = self.book.find_account(AccountKind.CHEQUES)
+        if kind is CategoryKind.INCOME and cheques is not None and picker.findData(cheques.id) < 0:
+            picker.addItem(cheques.name, cheques.id)
+        self.add_text("cheque_number", _("Cheque number"), edited.cheque_number if edited else "")
+
+    def _add_person(self, label: str) -> None:
+        source = self._person_source
+        party_id, name = (source.party_id, source.name) if source else (self.setting.defaults.party_id, "")
+        self._person = self.add_person(label, party_id, name)
+
+    def _add_other_fields(self, kind: CategoryKind) -> None:
+        edited = self._edited
+        self._extra_keys = []
+        for index in range(1, max(len(self._parts), 1 + _EXTRA_CATEGORY_COUNT)):
+            part = self._parts[index] if index < len(self._parts) else None
+            keys = (f"category_{index}", f"amount_{index}")
+            self.add_category(keys[0], _("Other category"), kind, part.category_id if part else None, 7)
+            self.add_amount(keys[1], _("Of which"), part.amount * self._sign if part else None, 5, is_main=False)
+            self._extra_keys.append(keys)
+        first_optional = len(self.fields)
+        if kind is CategoryKind.EXPENSE:
+            self._add_person(_("Paid to"))
+        self._event_id = self._parts[0].event_id if self._parts else self.setting.defaults.event_id
+        self.add_event(self._event_id)
+        self.add_text("note", _("Note"), edited.note if edited else "")
+        self.add(
+            "receipt", _("Supporting document"), ReceiptButton(self.setting.page, edited.receipt_name if edited else "")
+        )
+        self._optional_keys = list(self.fields)[first_optional:]
+        event = dict(self.setting.choices.events).get(self._event_id or 0)
+        self.event_text = label(_("Event: {title}", title=event) if event else "", "small", wrap=True)
+        self.add_widget(self.event_text)
+        self.more = button(_("More options"), "link", on=self._expand)
+        self.split_button = button(_("Split between several categories"), "link", on=self._add_split)
+        self.add_widget(wrap_layout(row(self.more, self.split_button, None)))
+
+    def _expand(self) -> None:
+        self._is_expanded = True
+        self.update_fields()
+        self.focus(next(key for key in self._optional_keys if self.fields[key].isVisible()))
+
+    def _add_split(self) -> None:
+        self._extra_count += 1
+        self.update_fields()
+        self.focus(self._extra_keys[self._extra_count - 1][0])
+
+    def restore_draft(self, draft: Mapping[str, Any]) -> None:
+        if (owed := self._owed.get(draft.get("receivable_id") or 0)) is not None:
+            self._offers.set_options(self._list_offers([owed]))
+        elif draft.get("receivable_id"):  # it was settled meanwhile
+            draft = {**draft, "receivable_id": None}
+        self._is_expanded |= any(key in draft for key in self._optional_keys)
+        for count, keys in enumerate(self._extra_keys, start=1):
+            if any(key in draft for key in keys):
+                self._extra_count, self._is_expanded = max(self._extra_count, count), True
+        super().restore_draft(draft)
+
+    def _list_offers(self, owed: Sequence[ReceivableRow]) -> list[tuple[int | None, str]]:
+        def describe(debt: ReceivableRow) -> str:
+            amount = format_money(abs(debt.balance), self.book.currency)
+            return join_details(amount, debt.label, debt.name, debt.reference if debt.description else "")
+
+        return [(None, _("Another choice")), *((debt.id, describe(debt)) for debt in owed)]
+
+    def _find_offers(self) -> list[ReceivableRow]:
+        """List what the named person owes or is owed; without a name, what has exactly the amount, dues apart."""
+        party_id, name, amount = self._person.party_id, name_key(self._person.other_name), self.value("amount")
+
+        def is_offered(owed: ReceivableRow) -> bool:
+            if party_id is not None:
+                return owed.party_id == party_id
+            if name:
+                return owed.party_id is None and name_key(owed.name) == name
+            return abs(owed.balance) == amount and owed.kind not in (ReceivableKind.DUE, ReceivableKind.TICKET)
+
+        chosen_id = self._offers.value()
+        return [owed for owed in self._owed.values() if owed.id == chosen_id or is_offered(owed)]
+
+    def _compute_amounts(self) -> tuple[Decimal, Decimal]:
+        """Return the part of the amount that settles the chosen receivable, and the part left for categories."""
+        amount = (self.value("amount") or ZERO) - self._sign * sum((split.amount for split in self._kept), ZERO)
+        if (owed := self._owed.get(self._offers.value())) is None:
+            return ZERO, amount
+        settled = amount if owed.kind is ReceivableKind.VAT else min(amount, abs(owed.balance))
+        return settled, amount - settled
+
+    def _get_account_kind(self) -> AccountKind | None:
+        return next((account.kind for account in self.book.accounts if account.id == self.value("account_id")), None)
+
+    def update_fields(self) -> None:
+        offers = self._find_offers()
+        self._offers.set_options(self._list_offers(offers))
+        self.show_field("receivable_id", bool(offers))
+        is_settling, rest = self._offers.value() is not None, self._compute_amounts()[1]
+        if offers and not is_settling:
+            amount = format_money(abs(sum((owed.balance for owed in offers), ZERO)), self.book.currency)
+            message = _("{amount} are still owed. If this is the payment, choose it in the list.", amount=amount)
+            self.fields["receivable_id"].set_state("warning", message)
+        else:
+            self.fields["receivable_id"].set_state("")
+        has_category = bool(rest) or not (is_settling or self._kept)
+        self.show_field("category_id", has_category)
+        self.set_required("category_id", has_category, _("Choose a category."))
+        rest -= sum((self.value(key) or ZERO for _category_key, key in self._extra_keys), ZERO)
+        title = _("Category of the remaining {amount}", amount=format_money(rest, self.book.currency))
+        self.fields["category_id"].title.setText(title if rest != (self.value("amount") or ZERO) else _("Category"))
+        is_cheque = self._get_account_kind() is AccountKind.CHEQUES
+        self.show_field("cheque_number", is_cheque)
+        self.set_required("party_id", is_cheque, _("Enter the name on the cheque, for the deposit slip."))
+        for index, (category_key, amount_key) in enumerate(self._extra_keys):
+            for key, other_key in ((category_key, amount_key), (amount_key, category_key)):
+                self.show_field(key, index < self._extra_count)
+                self.set_required(key, self.value(other_key) is not None)
+        for key in self._optional_keys:
+            self.show_field(key, self._is_expanded and (key != "event_id" or has_category))
+        self.event_text.setVisible(bool(self.event_text.text()) and has_category and not self._is_expanded)
+        self.more.setVisible(not self._is_expanded)
+        self.split_button.setVisible(self._is_expanded and self._extra_count < len(self._extra_keys))
+
+    def _suggest_category(self, key: str) -> None:
+        picker = self.get_control("category_id", CategoryComboBox)
+        category_id = self.setting.labels.get(self.value("description"))
+        if key == "description" and picker.value() is None and category_id and picker.findData(category_id) >= 0:
+            picker.set_value(category_id)
+
+    @property
+    def receipt_path(self) -> Path | None:
+        return Path(path) if (path := self.value("receipt")) else None
+
+    def _build_splits(self) -> tuple[SplitDraft, ...]:
+        settled, rest = self._compute_amounts()
+        extras = [(self.value(category), self.value(amount)) for category, amount in self._extra_keys]
+        extras = [(category_id, amount) for category_id, amount in extras if amount]
+        first = rest - sum((amount for _category_id, amount in extras), ZERO)
+        was_negative = bool(self._parts) and self._parts[0].amount * self._sign < 0  # the fee of a payout, for example
+        if first < 0 and not was_negative:
+            raise ValidationError({"amount": UserError(N_("The parts add up to more than the amount."))})
+        event_id = self.value("event_id")
+        events = {part.category_id: part.event_id for part in self._parts} if event_id == self._event_id else {}
+        splits = [
+            SplitDraft(settled * self._sign, self._offers.value()),
+            *self._kept,
+            *(
+                SplitDraft(amount * self._sign, category_id=category_id, event_id=events.get(category_id, event_id))
+                for category_id, amount in ((self.value("category_id"), first), *extras)
+            ),
+        ]
+        return tuple(split for split in splits if split.amount)
+
+    def build_command(self) -> SaveTransaction:
+        """Build the command; a settlement without a name is from, or to, the person of its receivable."""
+        edited, party_id, payer = self._edited, self._person.party_id, self._person.other_name
+        if (owed := self._owed.get(self._offers.value())) is not None and not (party_id or payer):
+            party_id, payer = owed.party_id, "" if owed.party_id else owed.name
+        is_same_account = edited is not None and edited.account_id == self.value("account_id")
+        method = _METHODS.get(self._get_account_kind() or AccountKind.BANK, PaymentMethod.UNKNOWN)
+        method = edited.method if edited and is_same_account else method
+        return SaveTransaction(
+            id=self.record_id,
+            version=self.version,
+            paid_on=self.value("paid_on"),
+            splits=self._build_splits(),
+            account_id=self.value("account_id"),
+            description=self.value("description") or (owed.description if owed and not edited else ""),
+            party_id=party_id,
+            payer=payer,
+            method=method,
+            cheque_number=self.value("cheque_number") if method is PaymentMethod.CHEQUE else "",
+            bank=edited.bank if edited and is_same_account else "",
+            note=self.value("note"),
+        )
+
+
+class TransferForm(BookForm):
+    """Enter or correct a movement between two accounts of the association."""
+
+    def __init__(self, setting: FormSetting, edited: TransactionRow | None) -> None:
+        super().__init__(setting.page.context, "transfer", edited)
+        self.prepare(setting)
+        self._edited = edited
+        usable = [row for row in self.book.accounts if not row.is_closed and row.kind is not AccountKind.CHEQUES]
+        cash = self.book.find_account(AccountKind.CASH)
+        source_id = setting.defaults.account_id or (cash.id if cash else None)
+        target_id = next((account.id for account in usable if account.id != source_id), None)
+        if edited is not None:
+            source_id, target_id = (edited.account_id, edited.splits[0].account_id)[:: -1 if edited.amount > 0 else 1]
+        self.add_date("paid_on", _("Date"), edited.booked_on if edited else setting.on, tense=DateTense.PAST, span=6)
+        self.set_required("paid_on", True)
+        self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else None, 6)
+        self.add_account("source_id", _("From the account"), source_id)
+        self.add_account("account_id", _("To the account"), target_id)
+        self.add_text("description", pgettext("book", "Label"), edited.description if edited else "")
+
+    def build_command(self) -> SaveTransaction:
+        edited, own_id, other_id = self._edited, self.value("source_id"), self.value("account_id")
+        amount = -self.value("amount")
+        if edited is not None and edited.amount > 0:  # it stays on the account whose statement confirmed it
+            own_id, other_id, amount = other_id, own_id, -amount
+        command = SaveTransaction(
+            id=self.record_id,
+            version=self.version,
+            paid_on=self.value("paid_on"),
+            splits=(SplitDraft(amount, account_id=other_id),),
+            account_id=own_id,
+            description=self.value("description"),
+        )
+        return replace(command, note=edited.note, method=edited.method) if edited else command
+
+
+class ReceivableForm(BookForm):
+    """Enter or correct a sale or a promise (income), or a bill or an expense claim (expense)."""
+
+    def __init__(self, setting: FormSetting, kind: CategoryKind, edited: ReceivableRow | None) -> None:
+        super().__init__(setting.page.context, f"receivable:{kind}", edited)
+        self.prepare(setting)
+        self._sign = 1 if kind is CategoryKind.INCOME else -1
+        self.add_date("called_on", _("Date"), edited.called_on if edited else setting.on, tense=DateTense.PAST, span=6)
+        self.set_required("called_on", True)
+        self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else None, 6)
+        label = _("Owed by") if kind is CategoryKind.INCOME else _("Owed to")
+        self._person = self.add_person(label, *((edited.party_id, edited.name) if edited else (None, "")))
+        self.set_required("party_id", True, _("Enter a name."))
+        self.add_text("description", pgettext("book", "Label"), edited.description if edited else "")
+        self.set_required("description", True)
+        self.add_category("category_id", _("Category"), kind, edited.category_id if edited else None)
+        self.set_required("category_id", True, _("Choose a category."))
+        due_on = edited.due_on if edited and edited.due_on != edited.called_on else None
+        self.add_date("due_on", _("Payment deadline"), due_on, tense=DateTense.COMING)
+        self.add_event(edited.event_id if edited else None)
+        self.more = button(_("More options"), "link", on=self._expand)
+        self.add_widget(wrap_layout(row(self.more, None)))
+        self.update_fields()
+
+    def _expand(self) -> None:
+        self.more.hide()
+        self.update_fields()
+        self.focus("due_on")
+
+    def update_fields(self) -> None:
+        if self.get_control("due_on", QLineEdit).text() or self.value("event_id"):
+            self.more.hide()
+        for key in ("due_on", "event_id"):
+            self.show_field(key, self.more.isHidden())
+
+    def build_command(self) -> SaveReceivable:
+        return SaveReceivable(
+            id=self.record_id,
+            version=self.version,
+            called_on=self.value("called_on"),
+            due_on=self.value("due_on"),
+            amount=self.value("amount") * self._sign,
+            category_id=self.value("category_id"),
+            description=self.value("description"),
+            party_id=self._person.party_id,
+            counterparty=self._person.other_name,
+            event_id=self.value("event_id"),
+        )

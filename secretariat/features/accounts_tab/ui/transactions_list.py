@@ -1,0 +1,469 @@
+"""Show the one list of transactions, with its filters and the ticks against a statement."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from functools import partial
+from pathlib import Path
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_short_date, format_year_containing, join_details
+from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
+from secretariat.core.routes import PaymentsRoute
+from secretariat.features.accounts_tab.transaction_list import read_receipt_file
+from secretariat.features.accounts_tab.transaction_routes import AccountListRoute, ReceivablesRoute
+from secretariat.features.accounts_tab.transaction_rows import BookLine, BookListing
+from secretariat.features.accounts_tab.ui.book_list import BookHost, BookList
+from secretariat.features.accounts_tab.ui.transaction_forms import FormSetting, TransactionForm, TransferForm
+from secretariat.features.dues.routes import BouncedPaymentRoute, PaymentRoute, SendReceiptsRoute
+from secretariat.features.ledger.commands import ReceiptFile, SaveTransaction
+from secretariat.features.ledger.routes import TransactionsRoute
+from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow, TransactionFilter, TransactionRow
+from secretariat.features.ledger.rules import (
+    EDITABLE_KINDS,
+    ZERO,
+    AccountingBasis,
+    AccountKind,
+    BookFigure,
+    CategoryKind,
+    PaymentMethod,
+    ReceivableKind,
+    TransactionKind,
+)
+from secretariat.features.ledger.rules.periods import AccountingPeriod, list_years_since
+from secretariat.ui.actions import act
+from secretariat.ui.kit.columns import Columns
+from secretariat.ui.kit.menus import MenuItem, build_grouped_menu
+from secretariat.ui.kit.record_inspector import RecordSummary
+from secretariat.ui.open_external import open_file, write_temporary_copy
+from secretariat.ui.permissions import needs
+from secretariat.ui.widgets.table_checkable import CheckableTableView
+from secretariat.ui.widgets.table_column import checkbox_column
+
+_CLEARED_BY_CHIP: dict[str, dict[str, None]] = {
+    "year": {"first_on": None, "last_on": None},
+    "by_account": {"account_id": None},
+    "by_category": {"category_id": None, "category_kind": None},
+}
+
+
+class TransactionsList(BookList[BookLine]):
+    title = N_("Transactions")
+    has_ticks = True
+
+    def __init__(self, host: BookHost) -> None:
+        self._ticks: dict[int, tuple[TransactionRow, bool]] = {}  # by id, each row whose tick is being saved
+        super().__init__(host)
+        self._filter_title, self._is_started = "", False
+        self._listing = BookListing(lines=(), cleared_balance=None)
+        self.last_date: date | None = None
+        names = {"year": _("All years"), "by_account": _("Account"), "by_category": _("Category"), "other": _("Filter")}
+        for key, name in names.items():
+            chip = self.list.chips.add_field(key, name)
+            chip.clicked.connect(partial(self._open_filter_menu, key))
+            chip.removed.connect(partial(self._remove_filter, key))
+        self.list.chips.show_field("other", False)
+        table = self.list.table
+        assert isinstance(table, CheckableTableView)
+        table.ticked.connect(self._tick)
+        table.notes = lambda rows: self.list.build_print_notes(*self._describe_filter(), self.format_footer(rows))
+        self.filter = self._build_usual_filter()
+
+    # Filters
+
+    def get_year(self, day: date) -> AccountingPeriod:
+        month = self.context.year_start_month
+        return AccountingPeriod.from_months(date(day.year - (day.month < month), month, 1), 12)
+
+    def _build_usual_filter(self) -> TransactionFilter:
+        year = self.get_year(self.context.today())
+        return TransactionFilter(first_on=year.first_on, last_on=year.last_on)
+
+    def show_route(self, route: TransactionsRoute) -> None:
+        """Show the filter of a route, or the current year if it has none."""
+        self.list.clear_filters()
+        self.set_filter(
+            self._build_usual_filter() if route.filter == TransactionFilter() else route.filter, route.title
+        )
+
+    def show_book(self) -> None:
+        if not self._is_started:
+            self.set_filter(self.filter)
+        elif not self.live.is_loading:
+            self._show_listing(self._listing)
+
+    def set_filter(self, chosen: TransactionFilter, title: str = "") -> None:
+        """Show the transactions that match; ``title`` names the part of the filter that has no chip of its own."""
+        self.filter, self._filter_title, self._ticks = chosen, title, {}
+        self._is_started = True
+        self.live.set_query(lambda _app: self.service.listing(chosen), self._show_listing)
+
+    def narrow(self, **fields: object) -> None:
+        """Change some fields of the filter, which then no longer stands for a special figure of the report."""
+        chosen = replace(self.filter, figure=None, **fields)  # type: ignore[arg-type]
+        basis = chosen.basis if chosen.is_report_figure else AccountingBasis.CASH
+        self.set_filter(replace(chosen, basis=basis), self._filter_title)
+
+    def _remove_filter(self, key: str) -> None:
+        if key in _CLEARED_BY_CHIP:
+            self.narrow(**_CLEARED_BY_CHIP[key])
+        else:
+            kept = {name: getattr(self.filter, name) for fields in _CLEARED_BY_CHIP.values() for name in fields}
+            self.set_filter(TransactionFilter(**kept))
+
+    def _open_filter_menu(self, key: str) -> None:
+        def build_item(text: str, **fields: object) -> MenuItem:
+            return text, partial(self.narrow, **fields), True
+
+        book, groups = self.host.book, list[list[MenuItem]]()
+        if key == "year":
+            today = self.context.today()
+            years = list_years_since(book.first_on or today, self.get_year(today))
+            groups = [[build_item(self._format_year(year), **year._asdict()) for year in years]]
+        elif key == "by_account":
+            groups = [[build_item(account.name, account_id=account.id) for account in book.accounts]]
+        elif key == "by_category":
+            for kind in CategoryKind:
+                rows = (row for row in book.categories if row.kind is kind and not row.is_hidden)
+                groups.append([build_item(row.name, category_id=row.id, category_kind=None) for row in rows])
+        everything = (_("Show everything"), partial(self._remove_filter, key), True)
+        self.list.chips.chip(key).open_menu(build_grouped_menu(self, [everything], *groups))
+
+    def _format_year(self, year: AccountingPeriod) -> str:
+        return format_year_containing(year.first_on, self.context.year_start_month)
+
+    def _describe_filter(self) -> tuple[str, str, str, str]:
+        """Name the chosen period, account and category, and the rest of the filter; empty where there is none."""
+        chosen, book, period = self.filter, self.host.book, ""
+        if chosen.first_on and (year := self.get_year(chosen.first_on)) == (chosen.first_on, chosen.last_on):
+            period = self._format_year(year)
+        elif chosen.first_on or chosen.last_on:
+            period = " – ".join(format_short_date(day) if day else "…" for day in (chosen.first_on, chosen.last_on))
+        account = next((row.name for row in book.accounts if row.id == chosen.account_id), "")
+        sides = {CategoryKind.INCOME: pgettext("book", "Income"), CategoryKind.EXPENSE: _("Expenses"), None: ""}
+        category = next((row.name for row in book.categories if row.id == chosen.category_id), "")
+        other = ""
+        if chosen.figure is BookFigure.BALANCE:
+            other = _("Opening balance included")
+        elif (
+            chosen.ids or chosen.event_id or chosen.grant_id or chosen.party_id or chosen.receivable_id or chosen.figure
+        ):
+            other = self._filter_title or _("Selection")
+        is_of_categories = chosen.is_report_figure and chosen.figure in (None, BookFigure.RESULT)
+        if chosen.basis is AccountingBasis.ACCRUAL and is_of_categories:
+            other = join_details(other, _("Amounts owed included"))
+        return period, account, category or sides[chosen.category_kind], other
+
+    def _show_listing(self, listing: BookListing) -> None:
+        self._listing = listing
+        for line in listing.lines:
+            tick, row = self._ticks.get(line.id), line.transaction
+            if tick and (tick[0] != row or tick[1] == row.is_cleared):
+                del self._ticks[line.id]
+        for key, text in zip((*_CLEARED_BY_CHIP, "other"), self._describe_filter(), strict=True):
+            self.list.chips.chip(key).set_value(text if len(text) <= 48 else f"{text[:47]}…")
+        self.list.chips.show_field("other", bool(self._describe_filter()[-1]))
+        self.show_rows(listing.lines)
+
+    def list_filters(self) -> list[tuple[str, str, Callable[[BookLine], bool]]]:
+        return [
+            (
+                "unticked",
+                _("Not cleared"),
+                lambda line: line.transaction.is_on_statement and not line.transaction.is_cleared,
+            )
+        ]
+
+    def get_all_label(self) -> str:
+        return pgettext("transactions", "All")
+
+    # Content
+
+    def add_columns(self, columns: Columns[BookLine]) -> None:
+        columns.add_date("date", _("Date"), lambda line: line.transaction.booked_on, width=112)
+        columns.add_name("label", pgettext("book", "Label"), self._format_label, width=240, min_width=120)
+        columns.add_text("category", _("Category"), self._format_category, width=170, min_width=90, stretch=1)
+        columns.add_text("account", _("Account"), _format_accounts, width=140, min_width=80, stretch=1)
+        for key, title in (("income", pgettext("transaction", "Income")), ("expense", pgettext("book", "Expense"))):
+            columns.add_number(
+                key,
+                title,
+                partial(_get_amount, key),
+                partial(self._format_side, key),
+                kind="amount",
+                width=116,
+            )
+        ticks = replace(checkbox_column(self._get_tick), title=lambda: pgettext("statement", "Cleared"), width=72)
+        columns.append(replace(ticks, tip=lambda _line: _("Seen on the statement")))
+
+    def _format_side(self, key: str, line: BookLine) -> str:
+        return self.format_amount(amount) if (amount := _get_amount(key, line)) else ""
+
+    def _name_transfer(self, row: TransactionRow) -> tuple[str, str]:
+        """Return the default label of a transfer, and a shorter name with its amount."""
+        amount = self.format_amount(abs(row.amount))
+        kinds = {account.id: account.kind for account in self.host.book.accounts}
+        ends = (row.account_id, row.splits[0].account_id)[:: -1 if row.amount > 0 else 1]
+        source, target = (kinds.get(account_id or 0) for account_id in ends)
+        if source is AccountKind.CHEQUES:
+            return _("Cheque deposit"), pgettext("cheques", "Deposit of {amount}", amount=amount)
+        if source is AccountKind.CASH and target is not AccountKind.CASH:
+            return _("Cash deposit"), pgettext("cash", "Deposit of {amount}", amount=amount)
+        if target is AccountKind.CASH and source is not AccountKind.CASH:
+            return _("Cash withdrawal"), _("Withdrawal of {amount}", amount=amount)
+        return _("Transfer between your accounts"), _("Transfer of {amount}", amount=amount)
+
+    def _format_label(self, line: BookLine) -> str:
+        row = line.transaction
+        text = row.description if row.name in row.description else join_details(row.description, row.name)
+        text = text or (self._name_transfer(row)[0] if row.is_transfer else row.destinations)
+        return join_details(text, pgettext("payment", "Bounced")) if row.is_bounced else text
+
+    def _format_category(self, line: BookLine) -> str:
+        if (row := line.transaction).is_transfer:
+            return self._name_transfer(row)[1]
+        return row.destinations
+
+    def format_footer(self, rows: Sequence[BookLine]) -> str:
+        income, expenses = sum((line.income for line in rows), ZERO), sum((line.expense for line in rows), ZERO)
+        amounts = {"income": self.format_amount(income), "expenses": self.format_amount(expenses)}
+        count = ngettext("{count} line", "{count} lines", len(rows))
+        if self.filter.figure is BookFigure.BALANCE:
+            return join_details(count, _("Closing balance: {amount}", amount=self.format_amount(income - expenses)))
+        if (cleared := self._listing.cleared_balance) is not None:
+            ticked = _("Cleared balance: {amount}", amount=self.format_amount(cleared))
+            return join_details(ticked, _("In: {income} · Out: {expenses}", **amounts), count)
+        is_whole = len(rows) == len(self._listing.lines)
+        if is_whole and (self._listing.held_at_start or self._listing.held_at_end):
+            return join_details(count, self._format_totals_with_advances(income, expenses))
+        if income and expenses:
+            difference = _("Difference: {amount}", amount=self.format_amount(income - expenses))
+            return join_details(count, _("Income: {income} · Expenses: {expenses}", **amounts), difference)
+        return join_details(count, _("Total: {amount}", amount=self.format_amount(income or expenses)))
+
+    def _format_totals_with_advances(self, received: Decimal, expenses: Decimal) -> str:
+        """Format the income as the financial report counts it, with the advances that set it apart from its column."""
+        start = self._listing.held_at_start
+        end = self._listing.held_at_end
+        income = received + start - end
+        totals = _(
+            "Income: {income} · Expenses: {expenses}",
+            income=self.format_amount(income),
+            expenses=self.format_amount(expenses),
+        )
+        difference = _("Difference: {amount}", amount=self.format_amount(income - expenses))
+        if start:
+            held = _(
+                "Received in advance: {start} at the start, {end} at the end",
+                start=self.format_amount(start),
+                end=self.format_amount(end),
+            )
+        else:
+            held = _("Received in advance: {amount}", amount=self.format_amount(end))
+        return join_details(totals, difference, held)
+
+    def summarize(self, row: BookLine) -> RecordSummary:
+        transaction = row.transaction
+        amount = self.format_amount(abs(transaction.amount))
+        subtitles = [format_short_date(transaction.booked_on), amount, transaction.number]
+        subtitles += [pgettext("payment", "Bounced")] if transaction.is_bounced else []
+        if not transaction.is_transaction:
+            return RecordSummary(transaction.description, subtitles, {_("Category"): transaction.destinations})
+        sign = -1 if transaction.amount < 0 else 1
+        parts = (
+            join_details(
+                split.destination, split.reference if split.category_id else "", self.format_amount(split.amount * sign)
+            )
+            for split in transaction.splits
+        )
+        events = (
+            text for id_, text in self.host.choices.events if any(split.event_id == id_ for split in transaction.splits)
+        )
+        sections = {
+            _("Received from") if transaction.amount > 0 else _("Paid to"): transaction.name,
+            _("Account"): _format_accounts(row),
+            _("Category"): "" if transaction.is_transfer else "\n".join(parts),
+            _("Event"): "\n".join(events),
+            _("Cheque number"): transaction.cheque_number,
+            _("Supporting document"): transaction.receipt_name,
+            _("Note"): transaction.note,
+        }
+        return RecordSummary(transaction.description or self._format_category(row), subtitles, sections)
+
+    # Actions
+
+    def list_actions(self, row: BookLine) -> list[MenuItem]:
+        go_to = self.context.go_to
+        if not (transaction := row.transaction).is_transaction:
+            return [
+                (
+                    _("See the amount owed") if transaction.splits else _("See the accounts"),
+                    partial(self.edit, row),
+                    True,
+                )
+            ]
+        is_here = _is_edited_here(transaction)
+        actions = [self.get_edit_action(row) if is_here else (_("See the payment"), partial(self.edit, row), True)]
+        if transaction.receipt_name:
+            remove = partial(self._attach, transaction.id, ReceiptFile)
+            actions.append((_("Open the receipt"), partial(self._open_receipt, transaction.id), True))
+            actions.append((_("Remove the receipt"), remove, self.permission))
+        else:
+            actions.append((_("Attach a receipt"), partial(self._choose_receipt, transaction.id), self.permission))
+        if transaction.kind is TransactionKind.PAYMENT and not transaction.is_cancelled:
+            is_cheque = transaction.method is PaymentMethod.CHEQUE
+            text = _("The cheque bounced…") if is_cheque else _("The payment was rejected…")
+            actions.append((text, partial(go_to, BouncedPaymentRoute(transaction.id)), self.permission))
+            if transaction.party_id is not None:
+                actions.append(
+                    (_("Send a receipt…"), partial(go_to, SendReceiptsRoute((transaction.id,))), self.permission)
+                )
+        for split in transaction.splits:
+            if split.receivable_kind is ReceivableKind.OTHER and split.receivable_id is not None:
+                see = partial(self._show_receivable, split.receivable_id, split.reference)
+                actions.append((_("See {reference}", reference=split.reference), see, True))
+        if transaction.kind in EDITABLE_KINDS and not transaction.is_cancelled:
+            actions.append(self.get_delete_action(row))
+        return actions
+
+    def _show_receivable(self, receivable_id: int, reference: str) -> None:
+        self.context.go_to(ReceivablesRoute(ReceivableFilter(is_open=False, ids=(receivable_id,)), reference))
+
+    @needs(Permission.MONEY)
+    def new_record(self) -> None:
+        self.host.start_transaction(CategoryKind.EXPENSE)
+
+    def edit(self, row: BookLine | None) -> None:
+        if row is None:
+            return
+        if not (edited := row.transaction).is_transaction:
+            if edited.splits and (receivable_id := edited.splits[0].receivable_id) is not None:
+                self._show_receivable(receivable_id, edited.number)
+            else:
+                self.context.go_to(AccountListRoute())
+        elif edited.kind is TransactionKind.DEPOSIT:
+            self.context.go_to(PaymentsRoute())
+        elif not _is_edited_here(edited):
+            self.context.go_to(PaymentRoute(edited.payment_id or edited.id))
+        else:
+            kind = CategoryKind.INCOME if edited.amount > 0 else CategoryKind.EXPENSE
+            is_transfer = edited.is_transfer and len(edited.splits) == 1
+            self.host.prepare_form(lambda setting: self.show_form(setting, None if is_transfer else kind, edited))
+
+    def show_form(
+        self,
+        setting: FormSetting,
+        kind: CategoryKind | None,
+        edited: TransactionRow | None = None,
+        settled: ReceivableRow | None = None,
+        beside: BookList[ReceivableRow] | None = None,
+    ) -> None:
+        """Open the form of an income, an expense or a transfer beside this list, or beside another."""
+        form = TransferForm(setting, edited) if kind is None else TransactionForm(setting, kind, edited, settled)
+        titles = {
+            CategoryKind.INCOME: pgettext("transaction", "Income"),
+            CategoryKind.EXPENSE: pgettext("book", "Expense"),
+            None: _("Transfer between your accounts"),
+        }
+        receipt: Path | None = None
+
+        def build_command() -> SaveTransaction:
+            nonlocal receipt
+            receipt = form.receipt_path if isinstance(form, TransactionForm) else None
+            return form.build_command()
+
+        def save(command: SaveTransaction) -> tuple[int, SaveTransaction]:
+            return self.service.save(command, receipt), command
+
+        (beside or self).pane.edit_beside(form, titles[kind], build_command, save, then=self._show_saved)
+
+    def _show_saved(self, saved: tuple[int, SaveTransaction]) -> None:
+        transaction_id, command = saved
+        if command.id is None:  # the next one is probably on the same statement
+            self.last_date = command.paid_on
+        if not (self.filter.first_on or date.min) <= command.paid_on <= (self.filter.last_on or date.max):
+            self.narrow(**self.get_year(command.paid_on)._asdict())
+        if self.isVisible():
+            self.live.call_when_loaded(lambda: self.list.table.select_id(transaction_id))
+
+    def delete(self, app: Application, row: BookLine) -> None:
+        if not row.transaction.is_transaction:
+            raise UserError(N_("This line is not a transaction. Open it to change it."))
+        app.ledger.delete_transactions([row.id])
+
+    def _get_tick(self, line: BookLine) -> bool | None:
+        """Return a line's tick, or None if no statement can show it, such as a cheque in hand."""
+        row = line.transaction
+        if line.id in self._ticks:
+            return self._ticks[line.id][1]
+        is_of_account = row.is_transaction and self._listing.cleared_balance is not None
+        return row.is_cleared if row.is_cleared or row.is_on_statement or row.slip_number or is_of_account else None
+
+    def is_ticked(self, row: BookLine) -> bool:
+        """Count a line without a box as ticked, so that Ctrl+A can untick the others."""
+        return self._get_tick(row) is not False
+
+    def _tick(self, lines: Sequence[BookLine], is_ticked: bool) -> None:
+        """Save ticks, and show them at once so that the user can go down a statement without waiting."""
+        rows = [line.transaction for line in lines if self._get_tick(line) not in (None, is_ticked)]
+        if not rows or not self.context.check_permission(self.permission):
+            return
+        if len(rows) > 1:
+            question = _("Tick {count} lines?") if is_ticked else _("Untick {count} lines?")
+            if not self.context.ask(self, question.format(count=len(rows)), verb=_("Continue"), is_final=False):
+                return
+        self._ticks |= {row.id: (row, is_ticked) for row in rows}
+        ids, account_id, finance = [row.id for row in rows], self.filter.account_id, self.context.opened.ledger
+        act(
+            self.context,
+            lambda _progress: finance.set_cleared(ids, is_ticked, account_id),
+            on_refused=self._forget_ticks,
+            owner=self,
+            is_quiet=len(rows) == 1,
+        )
+
+    def _forget_ticks(self, error: UserError) -> None:
+        self._ticks = {}
+        self.list.table.viewport().update()
+        self.context.notify(str(error), kind="refused")
+
+    @needs(Permission.MONEY)
+    def _choose_receipt(self, transaction_id: int) -> None:
+        if path := self.context.ask_open(self, _("Attach a receipt")):
+            self._attach(transaction_id, partial(read_receipt_file, path))
+
+    @needs(Permission.MONEY)
+    def _attach(self, transaction_id: int, read: Callable[[], ReceiptFile]) -> None:
+        finance = self.context.opened.ledger
+        act(self.context, lambda _progress: finance.attach_receipt(transaction_id, read()), owner=self)
+
+    def _open_receipt(self, transaction_id: int) -> None:
+        finance = self.context.opened.ledger
+
+        def copy(_progress: Progress) -> Path:
+            receipt = finance.receipt(transaction_id)
+            return write_temporary_copy(receipt.name, receipt.content)
+
+        act(self.context, copy, on_done=partial(open_file, self.context), owner=self)
+
+
+def _get_amount(key: str, line: BookLine) -> Decimal | None:
+    return (line.income if key == "income" else line.expense) or None
+
+
+def _is_edited_here(row: TransactionRow) -> bool:
+    """Return whether the form of this page can correct a transaction; dues and credits have their own."""
+    of_dues = any(split.receivable_kind in (ReceivableKind.DUE, ReceivableKind.CREDIT) for split in row.splits)
+    return row.kind in EDITABLE_KINDS and not row.is_cancelled and not (of_dues and row.number)
+
+
+def _format_accounts(line: BookLine) -> str:
+    if not (row := line.transaction).is_transfer:
+        return _("Slip {number}", number=row.slip_number) if row.slip_number else row.account
+    return " → ".join((row.destinations, row.account) if row.amount > 0 else (row.account, row.destinations))

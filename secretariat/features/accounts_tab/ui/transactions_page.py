@@ -1,0 +1,339 @@
+"""Show the page « Opérations »: the balances, the transactions, what is owed, the accounts and the categories."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QSize, Qt
+from PySide6.QtGui import QHideEvent, QShowEvent
+from PySide6.QtWidgets import QPlainTextEdit, QPushButton, QWidget
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.money import EUR
+from secretariat.core.roles import Permission
+from secretariat.core.routes import Route
+from secretariat.features.accounts_tab.transaction_list import TransactionListService
+from secretariat.features.accounts_tab.transaction_routes import (
+    AccountListRoute,
+    ConversionNotesRoute,
+    FinanceCategoriesRoute,
+    NewReceivableRoute,
+    ReceivablesRoute,
+)
+from secretariat.features.accounts_tab.transaction_rows import BookChoices, BookOverview, format_conversion_notice
+from secretariat.features.accounts_tab.ui.accounts_and_categories import (
+    AccountsList,
+    FinanceCategoriesList,
+    open_opening_balances_form,
+)
+from secretariat.features.accounts_tab.ui.book_list import BookList
+from secretariat.features.accounts_tab.ui.receivables_list import ReceivablesList
+from secretariat.features.accounts_tab.ui.transaction_forms import FormSetting
+from secretariat.features.accounts_tab.ui.transactions_list import TransactionsList
+from secretariat.features.dues.routes import NewDepositSlipRoute
+from secretariat.features.ledger.routes import NewTransactionRoute, TransactionsRoute
+from secretariat.features.ledger.rows import AccountRow, ReceivableFilter, ReceivableRow, TransactionFilter
+from secretariat.features.ledger.rules import AccountKind, CategoryKind
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import (
+    add_page,
+    button,
+    clear_layout,
+    column,
+    divider_line,
+    label,
+    make_stack,
+    row,
+    show_added_widgets,
+    wrap_layout,
+)
+from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
+
+
+class TransactionsPage(Page):
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.context = context
+        self.book = BookOverview(currency=EUR, accounts=(), categories=(), owed=(), first_on=None, conversion_notes=())
+        self.choices = BookChoices(payers=(), events=())
+        self._shown_accounts: list[AccountRow] = []
+        self._has_route_filter = self._was_left = False
+        self.transactions, self.receivables = TransactionsList(self), ReceivablesList(self)
+        self.accounts, self.categories = AccountsList(self), FinanceCategoriesList(self)
+        self._lists: dict[str, BookList[Any]] = {
+            "transactions": self.transactions,
+            "receivables": self.receivables,
+            "accounts": self.accounts,
+            "categories": self.categories,
+        }
+        self._stack = make_stack(self.transactions)
+        for other in (self.receivables, self.accounts, self.categories):
+            add_page(self._stack, other)
+        self.top, self.switch = self._build_top(), self._build_switch()
+        self.setLayout(column(self.top, divider_line(), self.switch, (self._stack, 1), spacing=0))
+        self._show_current_list()
+        service = context.opened.service(TransactionListService)
+        self.live = LiveQuery(self, context, lambda _app: service.overview(), self._show_book)
+        self._choices_query = LiveQuery(self, context, lambda _app: service.choices(), self._keep_choices)
+        self._choices_query.set_low_priority()
+
+    def _build_button(
+        self, text: str, on: Callable[[], object], kind: str = "secondary", icon: str = "plus"
+    ) -> QPushButton:
+        return button(text, kind, icon=icon, on=on, needs=Permission.MONEY)
+
+    def _build_top(self) -> Panel:
+        self.balances = QWidget()
+        self._balances_layout = FlowLayout(self.balances, 8)
+        start = self.start_transaction
+        self.income_button = self._build_button(pgettext("transaction", "Income"), partial(start, CategoryKind.INCOME))
+        self.expense_button = self._build_button(
+            pgettext("book", "Expense"), partial(start, CategoryKind.EXPENSE), "primary"
+        )
+        self.expense_button.setToolTip("Ctrl+N")
+        self.transfer_button = self._build_button(pgettext("book", "Transfer"), partial(start, None), icon="")
+        self.transfer_button.setToolTip(_("Cash taken to the bank, or money moved to or from savings"))
+        top = Panel("surface", margins=(16, 8, 16, 8))
+        top.add(row((self.balances, 1), self.income_button, self.expense_button, self.transfer_button))
+        return top
+
+    def _build_switch(self) -> Panel:
+        # « Opérations » and « Comptes » already name the tabs above.
+        names = {key: _(page.title) for key, page in self._lists.items()}
+        names |= {"transactions": _("List"), "accounts": pgettext("accounts", "Balances")}
+        self.choice = SegmentedControl(list(names.items()), name=_("Lists"))
+        self.cleared_balance = label("", "strong")
+        self.choice.chosen.connect(self._show_current_list)
+        start = self.receivables.start
+        self._list_buttons = {
+            "receivables": [
+                self._build_button(_("Amount to receive"), partial(start, CategoryKind.INCOME)),
+                self._build_button(_("Amount to pay"), partial(start, CategoryKind.EXPENSE)),
+            ],
+            "accounts": [self._build_button(_("Add an account"), self.accounts.new_record)],
+            "categories": [self._build_button(_("Add a category"), self.categories.new_record)],
+        }
+        self.notes_strip, self.opening_strip = ResultStrip("warn"), ResultStrip("info")
+        self.notes_strip.add_action(button(_("Read"), compact=True, on=self.show_conversion_notes))
+        self.opening_button = button(_("Enter the opening balances"), compact=True, on=self.ask_opening_balances)
+        self.opening_strip.add_action(self.opening_button)
+        switch = Panel("window", margins=(16, 8, 16, 4))
+        buttons = (new_button for group in self._list_buttons.values() for new_button in group)
+        switch.add(self.notes_strip, self.opening_strip, row(self.choice, None, self.cleared_balance, *buttons))
+        for strip in (self.notes_strip, self.opening_strip):
+            strip.hide()
+        return switch
+
+    @property
+    def current_list(self) -> BookList[Any]:
+        return self._lists[self.choice.current()]
+
+    def _show_current_list(self) -> None:
+        self._stack.setCurrentWidget(self.current_list)
+        self.cleared_balance.setVisible(self.current_list is self.transactions)
+        for key, buttons in self._list_buttons.items():
+            for list_button in buttons:
+                list_button.setVisible(key == self.choice.current())
+
+    def _keep_choices(self, choices: BookChoices) -> None:
+        self.choices = choices
+
+    def _show_book(self, book: BookOverview) -> None:
+        self.book = book
+        self._show_balances()
+        if (bank := book.find_account(AccountKind.BANK)) is not None:
+            amount = format_money(book.cleared_balance, book.currency)
+            self.cleared_balance.setText(_("Cleared balance ({account}): {amount}", account=bank.name, amount=amount))
+        for shown in (self.transactions, self.receivables, self.accounts, self.categories):
+            shown.show_book()
+        count = len(book.conversion_notes)
+        self.notes_strip.set_result("warn", format_conversion_notice(count) if count else "")
+        needs_opening = self.context.can_write(Permission.MONEY) and all(
+            account.opened_on is None for account in book.accounts
+        )
+        invitation = _("To get correct balances, enter your accounts' opening balances.")
+        self.opening_strip.set_result("info", invitation if needs_opening else "")
+
+    def _show_balances(self) -> None:
+        accounts = [
+            account
+            for account in self.book.accounts
+            if account.balance or not (account.is_closed or account.kind is AccountKind.CHEQUES)
+        ]
+        if accounts == self._shown_accounts:
+            return
+        self._shown_accounts = accounts
+        clear_layout(self._balances_layout)
+        for account in accounts:
+            self._balances_layout.addWidget(self._build_balance(account))
+        show_added_widgets(self._balances_layout)
+
+    def _build_balance(self, account: AccountRow) -> QWidget:
+        """Build an account's name, which filters the list, above its balance."""
+        show = partial(self._show_account, account.id)
+        name = button(account.name, "link", on=show, tip=_("See the transactions"))
+        amount = label(format_money(account.balance, self.book.currency), "sub")
+        set_prop(amount, tone="bad" if account.balance < 0 else "")
+        figures = row(amount, None, margins=(4, 0, 0, 0))  # in line with the text of the link
+        if account.kind is AccountKind.CHEQUES and account.balance > 0:
+            slip = button(
+                _("Make the deposit slip"),
+                "link",
+                on=partial(self.context.go_to, NewDepositSlipRoute()),
+                needs=Permission.MONEY,
+            )
+            figures.insertWidget(1, slip)
+        return wrap_layout(column((name, Qt.AlignmentFlag.AlignLeft), figures, spacing=0, margins=(0, 0, 16, 0)))
+
+    def _show_account(self, account_id: int) -> None:
+        self.choice.choose("transactions")
+        chosen, self._has_route_filter = self.transactions.filter, False
+        self.transactions.set_filter(
+            TransactionFilter(first_on=chosen.first_on, last_on=chosen.last_on, account_id=account_id)
+        )
+        self.activate()
+
+    # Forms
+
+    def prepare_form(self, open_form: Callable[[FormSetting], object]) -> None:
+        """Call ``open_form`` once what the forms offer is loaded."""
+
+        def build_setting() -> None:
+            rows = (line.transaction for line in reversed(self.transactions.rows))
+            labels = {
+                row.description: split.category_id
+                for row in rows
+                for split in row.splits[:1]
+                if split.category_id and not split.receivable_id and row.description != row.name
+            }
+            is_listed = self.current_list is self.transactions
+            setting = FormSetting(
+                page=self,
+                book=self.book,
+                choices=self.choices,
+                on=(is_listed and self.transactions.last_date) or self.context.today(),
+                defaults=self.transactions.filter if is_listed else TransactionFilter(),
+                labels=labels,
+            )
+            open_form(setting)
+
+        self._choices_query.call_when_loaded(lambda: self.live.call_when_loaded(build_setting))
+
+    @needs(Permission.MONEY)
+    def start_transaction(self, kind: CategoryKind | None, settled: ReceivableRow | None = None) -> None:
+        """Open the form of an income or an expense, or of a transfer if ``kind`` is None."""
+        beside = self.receivables if settled else None
+        if beside is None:
+            self.choice.choose("transactions")
+        self.prepare_form(lambda setting: self.transactions.show_form(setting, kind, None, settled, beside))
+
+    @needs(Permission.MONEY)
+    def ask_opening_balances(self) -> None:
+        self.choice.choose("transactions")
+        first_on = self.transactions.get_year(self.context.today()).first_on
+        open_opening_balances_form(self.transactions, first_on)
+
+    def show_conversion_notes(self) -> None:
+        if self.book.conversion_notes:
+            ConversionNotesDialog(self, self.book.conversion_notes).open()
+
+    # Page interface
+
+    def hideEvent(self, event: QHideEvent) -> None:
+        super().hideEvent(event)
+        self._was_left |= not event.spontaneous()  # not a minimised window
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """Drop the filter that another page asked for, once the user has left and come back."""
+        super().showEvent(event)
+        if self._was_left and self._has_route_filter and self.current_list.pane.form() is None:
+            self._drop_route_filter()
+        self._was_left = False
+
+    def _drop_route_filter(self) -> None:
+        self._has_route_filter = False
+        self.receivables.set_filter(ReceivableFilter())
+        self.transactions.show_route(TransactionsRoute())
+        self.choice.choose("transactions")
+
+    def go_to(self, route: Route) -> None:
+        if self._was_left and self._has_route_filter:
+            self._drop_route_filter()
+        if isinstance(route, (TransactionsRoute, ReceivablesRoute)):
+            self._has_route_filter |= route.filter not in (TransactionFilter(), ReceivableFilter())
+        self._was_left = False
+        match route:
+            case TransactionsRoute():
+                self.choice.choose("transactions")
+                self.transactions.show_route(route)
+                if isinstance(route, NewTransactionRoute):
+                    self.start_transaction(route.kind)
+            case ReceivablesRoute():
+                self.choice.choose("receivables")
+                self.receivables.set_filter(route.filter, route.title)
+                if isinstance(route, NewReceivableRoute):
+                    self.receivables.start(route.kind)
+            case AccountListRoute():
+                self.choice.choose("accounts")
+            case FinanceCategoriesRoute():
+                self.choice.choose("categories")
+            case ConversionNotesRoute():
+                self.live.call_when_loaded(self.show_conversion_notes)
+
+    def activate(self) -> None:
+        self.current_list.activate()
+
+    def search_field(self) -> SearchField:
+        return self.current_list.search_field()
+
+    @needs(Permission.MONEY)
+    def new_record(self) -> None:
+        self.current_list.new_record()
+
+    def edit_record(self) -> None:
+        self.current_list.edit_record()
+
+    def on_escape(self) -> None:
+        self.current_list.on_escape()
+
+    def focus_areas(self) -> list[QWidget]:
+        return [self.top, self.switch, self.current_list.list, self.current_list.pane.side]
+
+
+class ConversionNotesDialog(ModalDialog):
+    """Show what the upgrade did where the earlier books disagreed, as a text that can be copied."""
+
+    def __init__(self, page: Page, notes: tuple[str, ...]) -> None:
+        subtitle = _("All money is now kept in one list. A copy of your file was saved before the update.")
+        super().__init__(page, _("Conversion of your accounts"), subtitle, size=QSize(720, 480))
+        self._context = page.context
+        self.text = QPlainTextEdit("\n\n".join(notes))
+        self.text.setReadOnly(True)
+        self.text.setTabChangesFocus(True)
+        self.text.setAccessibleName(self.windowTitle())
+        self.body.addWidget(self.text, 1)
+        self.add_button(_("Later"), on=self.reject)
+        self.read_button = self.add_button(_("Do not show again"), "primary", on=self._mark_read)
+
+    @needs(Permission.MONEY)
+    def _mark_read(self) -> None:
+        finance = self._context.opened.ledger
+        act(
+            self._context,
+            lambda _progress: finance.mark_conversion_notes_read(),
+            on_done=lambda _none: self.accept(),
+            owner=self,
+        )

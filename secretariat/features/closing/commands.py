@@ -1,0 +1,52 @@
+"""Define the commands for unlocking a period and numbering accounts."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
+from secretariat.features.ledger.rules.periods import AccountingPeriod
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UnlockAccounts:
+    """Unlock the accounts from a date on, with a reason; every lock covering that date is lifted."""
+
+    first_on: date
+    reason: str
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("reason")
+        check.require("reason", N_("Enter a reason. It is kept in the history."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetAccountNumbers:
+    """Assign custom numbers to accounts. Raises ``ValidationError``, keyed by default account number."""
+
+    numbers: Mapping[LedgerAccount, str]
+    over: Mapping[LedgerAccount, str] | None = None  # numbers as displayed, to detect concurrent changes
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        numbers = {account: "".join(number.split()).upper() for account, number in self.numbers.items()}
+        object.__setattr__(self, "numbers", numbers)
+        for account, number in numbers.items():
+            if not re.fullmatch(r"[1-8][0-9]{2}[0-9A-Z]{0,10}", number):  # FEC-3
+                check.add_error(account.value, N_("Begin with three digits, as in {usual}."), usual=account.value)
+        check.finish()
+
+
+def build_accounting_period(first_on: date, last_on: date) -> AccountingPeriod:
+    """Build the period between two dates. Raises ``ValidationError`` if it ends before it starts."""
+    if last_on < first_on:
+        raise ValidationError({"last_on": UserError(N_("The end date is before the start date. Correct one of them."))})
+    return AccountingPeriod(first_on, last_on)

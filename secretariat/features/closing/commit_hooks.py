@@ -1,0 +1,227 @@
+"""Refuse any action, undo or redo that would change a figure of a locked period (decision 045).
+
+Ticks, labels, notes, receipts and account numbers are no figures, and stay free.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping
+from datetime import date
+from functools import cached_property
+from types import SimpleNamespace
+from typing import Any, NamedTuple
+
+from sqlalchemy import Table, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date, format_short_date
+from secretariat.db.change_journal import RowChange, from_journal_value
+from secretariat.db.model_base import Record
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.models import PeriodLock
+from secretariat.features.association.queries import load_and_hold_active_locks
+from secretariat.features.closing.rules import LockedDateError, PeriodLockedError
+from secretariat.features.dues.models import Campaign, Instalment
+from secretariat.features.ledger.models import (
+    Account,
+    FinanceCategory,
+    Invoice,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+)
+from secretariat.features.ledger.queries.allocations import is_booked, select_splits
+from secretariat.features.ledger.rules import AccountKind, ReceivableKind, TransactionKind
+from secretariat.features.ledger.rules.periods import DAY
+
+_CHUNK = 500
+_DATE_FIELDS = {TransactionKind.REVERSAL: "ended_on", TransactionKind.REFUND: "refunded_on"}
+
+
+class _Fact(NamedTuple):
+    """Hold a value effective from a date; ``field`` is the command field in which that date is entered."""
+
+    on: date | None
+    value: object
+    field: str = ""
+
+
+class _FactExtractor:
+    """Extract the dated facts of each kind of row, for comparison up to the last locked date."""
+
+    def __init__(self, session: Session, until: date) -> None:
+        self._session, self._until = session, until
+        self._booking_dates: dict[int, date | None] = {}
+
+    def iter_account_facts(self, row: Any) -> Iterator[_Fact]:
+        if row.opened_on is not None:  # earlier balances are computed backwards from it, whatever its date
+            yield _Fact(row.opening_counts_from or date.min, (row.id, row.opening_balance, row.opened_on))
+
+    def iter_category_facts(self, row: Any) -> Iterator[_Fact]:
+        receivables = select(Receivable.id).where(Receivable.finance_category_id == row.id)
+        is_in_category = (Split.category_id == row.id) | Split.receivable_id.in_(receivables)
+        first_dates = (
+            select_splits(func.min(Transaction.booked_on)).where(is_in_category),
+            receivables.with_only_columns(func.min(Receivable.called_on)),
+        )
+        for query in first_dates:
+            yield _Fact(self._session.scalar(query), (row.id, row.kind))
+
+    def iter_campaign_facts(self, row: Any) -> Iterator[_Fact]:
+        yield _Fact(row.called_on, (row.year, row.starts_on), "called_on")
+
+    def iter_receivable_facts(self, row: Any) -> Iterator[_Fact]:
+        if row.kind in (ReceivableKind.CREDIT, ReceivableKind.VAT):  # these have no amount of their own
+            return
+        subject = (row.id, row.booked_to or row.party_id, row.finance_category_id, row.event_id, row.is_accrued)
+        yield _Fact(row.called_on, (subject, row.reference, row.amount), "called_on")
+        yield _Fact(max(row.called_on, row.earned_on or row.starts_on), row.id)
+        yield _Fact(row.cancelled_on, (row.id, row.is_withdrawn))
+        if row.kind == ReceivableKind.DUE:  # being late on a past date decided who could vote
+            yield _Fact(row.called_on, (row.id, row.due_on))
+        if row.called_on > self._until:
+            yield _Fact(self._prepayment_dates.get(row.id), subject)
+            if row.kind == ReceivableKind.DUE and row.id in self._prepayment_dates:  # its advance ends on that day
+                yield _Fact(row.earned_on or row.starts_on, row.id)
+
+    def iter_adjustment_facts(self, row: Any) -> Iterator[_Fact]:
+        yield _Fact(row.noted_on, (row.receivable_id, row.kind, row.amount, row.is_automatic))
+
+    def iter_instalment_facts(self, row: Any) -> Iterator[_Fact]:
+        yield _Fact(row.agreed_on, (row.due_id, row.due_on, row.amount))
+        yield _Fact(row.ended_on, row.id)
+
+    def iter_invoice_facts(self, row: Any) -> Iterator[_Fact]:
+        yield _Fact(row.issued_on, (row.number, row.receivable_id, row.cancels_id, row.net, row.tax))
+
+    def iter_transaction_facts(self, row: Any) -> Iterator[_Fact]:
+        value = (row.id, row.kind, row.number, row.account_id, row.booked_to or row.party_id, row.amount)
+        yield _Fact(row.booked_on, value, _DATE_FIELDS.get(row.kind, "paid_on"))
+
+    def iter_split_facts(self, row: Any) -> Iterator[_Fact]:
+        """Yield a fact without the split's id, since saving a transaction again replaces its splits."""
+        if row.transaction_id not in self._booking_dates:
+            query = select(Transaction.booked_on).where(Transaction.id == row.transaction_id)
+            self._booking_dates[row.transaction_id] = self._session.scalar(query)
+        value = (row.transaction_id, row.receivable_id, row.category_id, row.account_id, row.event_id, row.amount)
+        yield _Fact(self._booking_dates[row.transaction_id], value)
+
+    @cached_property
+    def _prepayment_dates(self) -> dict[int, date | None]:
+        """Load the first locked date on which each receivable called after the lock was paid, by receivable id."""
+        later = select(Receivable.id).where(Receivable.called_on > self._until)
+        query = select_splits(Split.receivable_id, func.min(Transaction.booked_on))
+        query = query.where(is_booked(self._until), Split.receivable_id.in_(later)).group_by(Split.receivable_id)
+        return dict(self._session.execute(query).all())
+
+
+LOCKED_TABLES: Mapping[type[Record], Callable[[_FactExtractor, Any], Iterator[_Fact]]] = {
+    Transaction: _FactExtractor.iter_transaction_facts,
+    Campaign: _FactExtractor.iter_campaign_facts,
+    Receivable: _FactExtractor.iter_receivable_facts,
+    ReceivableAdjustment: _FactExtractor.iter_adjustment_facts,
+    Instalment: _FactExtractor.iter_instalment_facts,
+    Invoice: _FactExtractor.iter_invoice_facts,
+    Split: _FactExtractor.iter_split_facts,
+    Account: _FactExtractor.iter_account_facts,
+    FinanceCategory: _FactExtractor.iter_category_facts,
+}
+"""Fact extractor for each table protected by locks. Tables with user-entered dates precede dependent ones."""
+
+
+def check_period_unlocked(unit: WriteUnit) -> None:
+    """Raise ``PeriodLockedError`` if a unit of work changes financial data of a locked date."""
+    written = {change.table for change in unit.row_changes}
+    kinds = [kind for kind in LOCKED_TABLES if kind.__tablename__ in written]
+    if not kinds or PeriodLock.__tablename__ in written:  # locking and unlocking restate opening balances
+        return
+    if not (locks := load_and_hold_active_locks(unit.session, is_exclusive=False)):
+        return
+    until = locks[-1].until
+    extractor = _FactExtractor(unit.session, until)
+    for kind in kinds:
+        added, rows = Counter[_Fact](), dict[_Fact, Any]()
+        for before, after in _iter_changed_rows(unit, kind):
+            for row, sign in ((before, -1), (after, 1)):
+                for fact in LOCKED_TABLES[kind](extractor, row) if row else ():
+                    if fact.on and fact.on <= until:
+                        added[fact] += sign
+                        rows[fact] = row
+        if changed := -added or +added:
+            fact = min(changed, key=lambda candidate: (not candidate.field, candidate.on))
+            if fact.field and unit.kind == "do" and not -added:
+                raise _build_locked_date_error(fact.field, until)
+            raise _build_lock_error(kind, rows[fact], fact.on or until)
+
+
+def _build_locked_date_error(field: str, until: date) -> LockedDateError:
+    """Build the error shown beside a field in which a locked date was typed."""
+    message = N_("The accounts are locked until {until}. Enter {first} or a later date.")
+    error = UserError(message, until=format_short_date(until), first=format_short_date(until + DAY))
+    return LockedDateError({field: error})
+
+
+def _build_lock_error(kind: type[Record], row: Any, on: date) -> PeriodLockedError:
+    if kind is Account:
+        return PeriodLockedError(
+            N_(
+                "The opening balance of “{name}” is in a locked period. Record the difference as income or an "
+                "expense, or unlock the accounts."
+            ),
+            name=row.name or _(AccountKind(row.kind).label),
+        )
+    if kind is FinanceCategory:
+        return PeriodLockedError(N_("This category is used in a locked period. Add a new category instead."))
+    error = PeriodLockedError(
+        N_("This transaction of {date} is in a locked period. Record a correction with today’s date."),
+        date=format_date(on),
+    )
+    if kind is Transaction:
+        error.payment_id = row.id if row.kind == TransactionKind.PAYMENT else row.payment_id
+    return error
+
+
+def _iter_changed_rows(unit: WriteUnit, kind: type[Record]) -> Iterator[tuple[Any, Any]]:
+    """Yield ``(before, after)`` for each row of a table that a unit changed; None for an absent row."""
+    table: Table = kind.__table__  # type: ignore[assignment]
+    changes = [
+        change for change in unit.row_changes if change.table == table.name and change.after != {}
+    ]  # not merely touched
+    spans = [range(change.first_id, change.last_id + 1) for change in changes]
+    ids = sorted({id_ for span in spans for id_ in span})
+    new_values: dict[int, dict[str, Any]] = {}
+    for start in range(0, len(ids), _CHUNK):
+        rows = unit.session.execute(select(table).where(table.c.id.in_(ids[start : start + _CHUNK])))
+        new_values |= {row.id: dict(row._mapping) for row in rows}
+    old_values = dict(new_values)
+    for change, span in zip(reversed(changes), reversed(spans), strict=True):
+        before = _get_previous_values(table, change)
+        for id_ in span:
+            if id_ in before:
+                old_values[id_] = old_values.get(id_, {}) | before[id_]
+            else:
+                old_values.pop(id_, None)
+    for id_ in ids:
+        yield _as_namespace(old_values.get(id_)), _as_namespace(new_values.get(id_))
+
+
+def _get_previous_values(table: Table, change: RowChange) -> dict[int, dict[str, Any]]:
+    """Return the column values that a change replaced or deleted, by row id."""
+    if change.before is None:
+        return {}
+    rows = {change.first_id: change.before}
+    if change.operation == "block":
+        named = (dict(zip(change.before["columns"], row, strict=True)) for row in change.before["rows"])
+        rows = {row["id"]: row for row in named}
+    return {
+        id_: {name: from_journal_value(table.c[name], value) for name, value in row.items() if name in table.c}
+        for id_, row in rows.items()
+    }
+
+
+def _as_namespace(values: dict[str, Any] | None) -> SimpleNamespace | None:
+    return None if values is None else SimpleNamespace(**values)

@@ -1,0 +1,46 @@
+"""Register what the closing feature contributes to the rest of the program."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from types import ModuleType
+from typing import TYPE_CHECKING, Any
+
+from secretariat.features.closing import FEATURE
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS
+from secretariat.hookspecs.people import PERSONAL_DATA
+
+if TYPE_CHECKING:
+    from secretariat.db.personal_data import PersonalDataSpec
+    from secretariat.db.unit_of_work import WriteUnit
+
+
+@MODELS.implement(FEATURE)
+def _import_models() -> list[ModuleType]:
+    from secretariat.features.closing import models
+
+    return [models]
+
+
+@PERSONAL_DATA.implement(FEATURE, order=60)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.closing.models import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
+
+
+@COMMIT_VALIDATORS.implement(FEATURE)
+def _validate_commit(unit: WriteUnit) -> None:
+    from secretariat.features.closing.commit_hooks import check_period_unlocked
+
+    check_period_unlocked(unit)
+
+
+def _add_commands(commands: Any) -> None:
+    from secretariat.features.closing import cli
+
+    cli.add_commands(commands)
+
+
+CLI_COMMANDS.add(FEATURE, CliCommands(("accounts",), _add_commands))

@@ -1,0 +1,158 @@
+"""Give the book's entries the account numbers, journals and labels that the accountant reads (domain 5.2)."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from decimal import Decimal
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import N_, _
+from secretariat.features.closing.rows import AccountingEntry, JournalLine
+from secretariat.features.closing.rules.chart_of_accounts import JournalCode, LedgerAccount
+from secretariat.features.dues.models import Campaign, Due
+from secretariat.features.ledger.models import Account, FinanceCategory, Invoice, Receivable
+from secretariat.features.ledger.queries.accounts import load_account_balances, load_account_rows
+from secretariat.features.ledger.queries.entries import load_entries
+from secretariat.features.ledger.rules import ZERO, AccountingBasis, AccountKind, ReceivableKind
+from secretariat.features.ledger.rules.entries import BookEntry, EntryCause, PostingTarget, TargetKind
+from secretariat.features.ledger.rules.periods import AccountingPeriod
+
+_LEDGER_ACCOUNTS = {
+    TargetKind.RECEIVABLE: LedgerAccount.MEMBERS,
+    TargetKind.PAYABLE: LedgerAccount.SUPPLIERS,
+    TargetKind.GRANT_RECEIVABLE: LedgerAccount.GRANTS,
+    TargetKind.CREDIT: LedgerAccount.ADVANCES,
+    TargetKind.UNKNOWN_CREDIT: LedgerAccount.WAITING,
+    TargetKind.VAT: LedgerAccount.TAX,
+    TargetKind.DEFERRED_INCOME: LedgerAccount.DEFERRED,
+    TargetKind.ADVANCE_DUES: LedgerAccount.DEFERRED,
+    TargetKind.PREPAID_EXPENSE: LedgerAccount.PREPAID,
+}
+_BETWEEN_ACCOUNTS = (EntryCause.TRANSFERRED, EntryCause.BANKED)
+_LABELS = {
+    EntryCause.CHANGED: N_("Amount changed: {subject}"),
+    EntryCause.CANCELLED: N_("Cancellation: {subject}"),
+    EntryCause.INVOICED: N_("Invoice: {subject}"),
+    EntryCause.CREDITED: N_("Credit note: {subject}"),
+    EntryCause.BEGUN: N_("Start of the period: {subject}"),
+    EntryCause.AHEAD: N_("Advance: {subject}"),
+    EntryCause.TRANSFERRED: N_("Internal transfer: {subject}"),
+    EntryCause.BANKED: N_("Cheque deposit: {subject}"),
+    EntryCause.RETURNED: N_("Unpaid or given back: {subject}"),
+    EntryCause.REFUNDED: N_("Credit refunded: {subject}"),
+    EntryCause.MOVED: N_("Payment reallocated: {subject}"),
+}
+
+
+class JournalBuilder:
+    """Build the entries of a period in a constant number of SQL statements.
+
+    ``members`` maps party ids to ``(number, name)``.
+    """
+
+    def __init__(
+        self, session: Session, numbers: Mapping[LedgerAccount, str], members: Mapping[int, tuple[str, str]]
+    ) -> None:
+        self._session, self._numbers, self._members = session, numbers, members
+        accounts = session.scalars(select(Account)).all()
+        self._cash_ids = {account.id for account in accounts if account.kind is AccountKind.CASH}
+        self._own_numbers = {
+            PostingTarget(kind, record.id): (record.ledger_number, record.display_name)
+            for kind, records in (
+                (TargetKind.ACCOUNT, accounts),
+                (TargetKind.CATEGORY, session.scalars(select(FinanceCategory)).all()),
+            )
+            for record in records
+        }
+        self._due_labels = {
+            id_: _("Dues {year}", year=label or year)
+            for id_, label, year in session.execute(
+                select(Due.id, Campaign.label, Campaign.year).join(Campaign, Campaign.id == Due.campaign_id)
+            )
+        }
+        others = select(Receivable.id, Receivable.description, Receivable.amount, Receivable.counterparty)
+        others = others.where(Receivable.kind.not_in((ReceivableKind.DUE, ReceivableKind.CREDIT)))
+        self._other_receivables = {row.id: row for row in session.execute(others)}
+        self._invoices = defaultdict(list)
+        invoices = select(Invoice.receivable_id, Invoice.issued_on, Invoice.number, Invoice.cancels_id)
+        for invoice in session.execute(invoices.order_by(Invoice.id)):
+            self._invoices[invoice.receivable_id].append(invoice)
+
+    def build(self, basis: AccountingBasis, span: AccountingPeriod) -> tuple[AccountingEntry, ...]:
+        """Return a period's entries in order of date, preceded by the balances brought forward."""
+        book_entries = load_entries(self._session, basis, span.last_on)
+        opening = self._build_opening((entry for entry in book_entries if entry.on < span.first_on), span)
+        entries = [opening, *(self._convert(entry) for entry in book_entries if entry.on >= span.first_on)]
+        ranks = {book: rank for rank, book in enumerate(JournalCode)}
+        return tuple(sorted((entry for entry in entries if entry.lines), key=lambda row: (row.on, ranks[row.book])))
+
+    def _build_opening(self, earlier: Iterable[BookEntry], span: AccountingPeriod) -> AccountingEntry:
+        """Bring forward every balance; what offsets them is the earlier results and the opening balances."""
+        in_accounts = load_account_balances(self._session, span.day_before, span.last_on)
+        balances: defaultdict[PostingTarget, Decimal] = defaultdict(lambda: ZERO)
+        for account in load_account_rows(self._session):
+            balances[PostingTarget(TargetKind.ACCOUNT, account.id)] = in_accounts[account.id]
+        for entry in earlier:
+            for posting in entry.postings:
+                if posting.target.kind in _LEDGER_ACCOUNTS:
+                    balances[posting.target] += posting.amount
+        lines = [self._build_line(target, amount) for target, amount in balances.items() if amount]
+        lines.sort(key=lambda line: (line.account, line.party_id or 0))
+        if net_assets := sum(balances.values(), ZERO):
+            carried = LedgerAccount.RETAINED if net_assets > 0 else LedgerAccount.LOSSES
+            lines.append(JournalLine(self._numbers[carried], _(carried.label), None, -net_assets))
+        voucher = f"AN{span.first_on.year}"
+        return AccountingEntry(span.first_on, JournalCode.OPENING, voucher, _("Brought forward"), tuple(lines))
+
+    def _convert(self, entry: BookEntry) -> AccountingEntry:
+        postings = sorted(entry.postings, key=lambda posting: posting.amount < 0)
+        if {posting.target.kind for posting in postings} == {TargetKind.DEFERRED_INCOME, TargetKind.ADVANCE_DUES}:
+            postings = []  # only the report tells these two apart: the accountant has one account for both
+        lines = tuple(self._build_line(posting.target, posting.amount) for posting in postings)
+        return AccountingEntry(entry.on, self._choose_journal(entry), entry.voucher, self._build_label(entry), lines)
+
+    def _build_line(self, target: PostingTarget, amount: Decimal) -> JournalLine:
+        if (account := _LEDGER_ACCOUNTS.get(target.kind)) is None:
+            return JournalLine(*self._own_numbers[target], None, amount)
+        return JournalLine(self._numbers[account], _(account.label), target.id, amount)
+
+    def _choose_journal(self, entry: BookEntry) -> JournalCode:
+        if entry.cause in (EntryCause.BEGUN, EntryCause.AHEAD, EntryCause.MOVED):
+            return JournalCode.OTHER
+        if entry.receivable_id is None:
+            account_ids = {posting.target.id for posting in entry.postings if posting.target.kind is TargetKind.ACCOUNT}
+            return JournalCode.CASH if account_ids <= self._cash_ids else JournalCode.BANK
+        if entry.receivable_id in self._due_labels:
+            return JournalCode.DUES
+        return JournalCode.PURCHASES if self._other_receivables[entry.receivable_id].amount < 0 else JournalCode.SALES
+
+    def _build_label(self, entry: BookEntry) -> str:
+        """Join the user's own words, or else what is paid, with the person and the numbers of the invoices."""
+        subjects, invoice_numbers = [], []
+        name = self._members[entry.party_id][1] if entry.party_id else entry.name
+        for posting in entry.postings:
+            receivable_id = posting.receivable_id or 0
+            if (receivable := self._other_receivables.get(receivable_id)) is not None:
+                subjects.append(receivable.description)
+                name = name or receivable.counterparty
+            elif receivable_id in self._due_labels:
+                subjects.append(self._due_labels[receivable_id])
+            elif posting.target.kind is TargetKind.CATEGORY or entry.cause in _BETWEEN_ACCOUNTS:
+                subjects.append(self._own_numbers[posting.target][1])
+            issued = [invoice for invoice in self._invoices.get(receivable_id, ()) if invoice.issued_on <= entry.on]
+            invoice_numbers += [
+                invoice.number
+                for invoice in issued
+                if invoice.issued_on == entry.on or (invoice is issued[-1] and not invoice.cancels_id)
+            ]
+        text = entry.description or ", ".join(filter(None, dict.fromkeys(subjects)))
+        words = (
+            text,
+            "" if f" {name} ".casefold() in f" {text} ".casefold() else name,
+            *(number for number in dict.fromkeys(invoice_numbers) if number != entry.voucher),
+        )
+        subject = " ".join(filter(None, words)) or entry.voucher
+        return _(_LABELS[entry.cause], subject=subject) if entry.cause in _LABELS else subject

@@ -1,0 +1,259 @@
+"""List a period's dues, payments, cheques, bank lines and receipts for the accountant."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.db.column_types import Cents
+from secretariat.db.statement_cache import alias
+from secretariat.features.association.queries import load_currency
+from secretariat.features.closing.rows import (
+    DuesBalanceTerm,
+    DuesBalanceTotal,
+    PeriodBankLineRow,
+    PeriodChequeRow,
+    PeriodDueRow,
+    PeriodPaymentRow,
+    PeriodReceiptRow,
+)
+from secretariat.features.dues.models import Campaign, Due
+from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
+from secretariat.features.ledger.models import (
+    Account,
+    DepositSlip,
+    FinanceCategory,
+    Payment,
+    Receivable,
+    Reversal,
+    Split,
+    Transaction,
+)
+from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.rules import ZERO, AccountKind, PaymentReversal, ReceivableKind
+from secretariat.features.ledger.rules.periods import AccountingPeriod
+from secretariat.features.members.models import Membership, Party
+
+MemberNames = Mapping[int, tuple[str, str]]
+
+
+def _booked_party_id(kind: Any) -> Any:
+    """Build the column for the party in the accounts, which a merge does not change once they are locked."""
+    return func.coalesce(kind.booked_to, kind.party_id)
+
+
+def load_member_names(session: Session) -> MemberNames:
+    """Load ``(member number, name)`` of every party in the book, by party id."""
+    query = select(Party.id, Membership.number, Party.name).outerjoin(Membership, Membership.party_id == Party.id)
+    is_in_book = Party.id.in_(select(_booked_party_id(Receivable))) | Party.id.in_(
+        select(_booked_party_id(Transaction))
+    )
+    rows = session.execute(query.where(is_in_book).order_by(Membership.number))
+    return {id_: (number or "", name) for id_, number, name in rows}
+
+
+def list_period_dues(session: Session, members: MemberNames, span: AccountingPeriod) -> tuple[PeriodDueRow, ...]:
+    """List the dues that were owed, called or changed in a period, in order of call."""
+    before, after = BalanceSql(Due, span.day_before), BalanceSql(Due, span.last_on)
+    earlier = before.select(Due.id, before.balance, before.paid).where(Due.called_on <= span.day_before)
+    amounts_before = {id_: (balance + paid, max(balance, ZERO)) for id_, balance, paid in session.execute(earlier)}
+    query = (
+        after.select(Due.id, Due.reference, Due.due_on, Campaign.label, Campaign.year)
+        .add_columns(_booked_party_id(Due), after.balance, after.paid)
+        .join(Campaign, Campaign.id == Due.campaign_id)
+        .where(Due.called_on <= span.last_on)
+        .order_by(Due.id)
+    )
+    rows = []
+    for id_, reference, due_on, label, year, party_id, balance, paid in session.execute(query):
+        called_before, owed_before = amounts_before.get(id_, (ZERO, ZERO))
+        called, owed = balance + paid - called_before, max(balance, ZERO)
+        if owed_before or owed or called:
+            rows.append(
+                PeriodDueRow(
+                    party_id=party_id,
+                    name=members[party_id][1],
+                    reference=reference,
+                    year=label or str(year),
+                    due_on=due_on,
+                    owed_before=owed_before,
+                    called=called,
+                    settled=owed_before + called - owed,
+                    owed=owed,
+                )
+            )
+    return tuple(rows)
+
+
+def list_period_payments(
+    session: Session, members: MemberNames, span: AccountingPeriod
+) -> tuple[PeriodPaymentRow, ...]:
+    """List the net amounts of a period's numbered payments, one row per destination, then the cancelled ones."""
+    payment = alias(Payment, "numbered")
+    targets = (Split.receivable_id, Split.category_id)
+    net = (
+        select_splits(original_payment_id().label("payment_id"), *targets)
+        .add_columns(func.min(Transaction.booked_on).label("on"), func.sum(Split.amount, type_=Cents).label("amount"))
+        .where(Transaction.booked_on.between(*span))
+        .group_by(original_payment_id(), *targets)
+        .subquery()
+    )
+    receivable = Receivable.__table__.c
+    query = (
+        select(payment.number, payment.method, payment.payer, payment.cheque_number, payment.reference)
+        .add_columns(_booked_party_id(payment).label("payer_id"), net.c.on, net.c.amount, net.c.category_id)
+        .add_columns(_booked_party_id(receivable).label("debtor_id"), receivable.reference.label("paid"))
+        .add_columns(receivable.kind, Campaign.label, Campaign.year)
+        .join_from(net, payment, payment.id == net.c.payment_id)
+        .outerjoin(Receivable.__table__, receivable.id == net.c.receivable_id)
+        .outerjoin(Campaign, Campaign.id == receivable.campaign_id)
+        .where(net.c.amount != 0)
+        .order_by(net.c.on, payment.id, receivable.id, net.c.category_id)
+    )
+    categories = {category.id: category.display_name for category in session.scalars(select(FinanceCategory))}
+    rows = []
+    for row in session.execute(query):
+        payer = members[row.payer_id][1] if row.payer_id else row.payer
+        rows.append(
+            PeriodPaymentRow(
+                on=row.on,
+                payment=row.number,
+                party_id=row.debtor_id or row.payer_id,
+                name=members[row.debtor_id][1] if row.debtor_id else payer,
+                payer=payer,
+                method=row.method,
+                payment_reference=row.cheque_number or row.reference,
+                reference="" if row.kind is ReceivableKind.CREDIT else row.paid or categories.get(row.category_id, ""),
+                year=row.label or str(row.year or ""),
+                amount=row.amount,
+            )
+        )
+    listed = {row.payment for row in rows}
+    cancelled = select(Payment).where(Payment.paid_on.between(*span), Payment.cancelled_on.is_not(None))
+    counted_or_early = Payment.booked_on.between(*span) | (Payment.cancelled_on <= span.last_on)
+    for record in session.scalars(cancelled.where(counted_or_early).order_by(Payment.paid_on, Payment.id)):
+        if record.number not in listed:
+            party_id = record.booked_to or record.party_id
+            name = members[party_id][1] if party_id else record.payer
+            rows.append(
+                PeriodPaymentRow(
+                    on=record.paid_on,
+                    payment=record.number,
+                    party_id=party_id,
+                    name=name,
+                    payer=name,
+                    method=record.method,
+                    payment_reference=record.cheque_number or record.reference,
+                    reference="",
+                    year="",
+                    amount=ZERO,
+                    cancelled=record.amount,
+                )
+            )
+    return tuple(rows)
+
+
+def list_period_cheques(session: Session, members: MemberNames, span: AccountingPeriod) -> tuple[PeriodChequeRow, ...]:
+    """List the cheques deposited in a period, sorted by deposit slip."""
+    slip, reversal = alias(DepositSlip, "slip"), alias(Reversal, "reversal")
+    query = (
+        select(Payment, slip.number, slip.booked_on, reversal.booked_on)
+        .join(slip, slip.id == Payment.slip_id)
+        .outerjoin(reversal, (reversal.payment_id == Payment.id) & reversal.booked_on.between(*span))
+        .where(slip.booked_on.between(*span))
+        .order_by(slip.booked_on, slip.id, Payment.id)
+    )
+    return tuple(
+        PeriodChequeRow(
+            deposit_slip=number,
+            on=on or cheque.paid_on,
+            name=members[party_id][1] if (party_id := cheque.booked_to or cheque.party_id) else cheque.payer,
+            bank=cheque.bank,
+            cheque_number=cheque.cheque_number,
+            amount=cheque.amount,
+            unpaid_on=returned_on if cheque.ending is PaymentReversal.BOUNCED else None,
+        )
+        for cheque, number, on, returned_on in session.execute(query)
+    )
+
+
+def list_period_bank_lines(session: Session, span: AccountingPeriod) -> tuple[PeriodBankLineRow, ...]:
+    """List a period's bank lines in the association's currency, with the vouchers of the transactions they confirm."""
+    original = alias(Transaction, "original")
+    matches = (
+        select(BankMatch.line_id, Transaction.id, original.number)
+        .join(BankLine, BankLine.id == BankMatch.line_id)
+        .outerjoin(Transaction, Transaction.id == BankMatch.transaction_id)
+        .outerjoin(original, original.id == original_payment_id())
+        .where(BankLine.booked_on.between(*span))
+        .order_by(BankMatch.id)
+    )
+    vouchers: defaultdict[int, list[str]] = defaultdict(list)
+    for line_id, transaction_id, number in session.execute(matches):
+        vouchers[line_id] += [number or f"OP-{transaction_id}"] if transaction_id else []
+    accounts = {account.id: account for account in session.scalars(select(Account))}
+    query = (
+        select(BankLine.id, BankLine.account_id, BankLine.booked_on, BankLine.amount, BankLine.text, BankLine.payer)
+        .add_columns(BankStatement.file_name)
+        .join(Account, Account.id == BankLine.account_id)
+        .join(BankStatement, BankStatement.id == BankLine.statement_id)
+        .where(Account.currency.in_(("", load_currency(session).code)), BankLine.booked_on.between(*span))
+        .order_by(BankLine.booked_on, BankLine.id)
+    )
+    return tuple(
+        PeriodBankLineRow(
+            on=row.booked_on,
+            account=accounts[row.account_id].display_name,
+            file_name=row.file_name,
+            text=row.text or row.payer,
+            amount=row.amount,
+            pieces=tuple(vouchers.get(row.id, ())),
+            is_waiting=row.id not in vouchers,
+            is_online=accounts[row.account_id].kind is AccountKind.ONLINE,
+        )
+        for row in session.execute(query)
+    )
+
+
+def list_period_receipts(session: Session, span: AccountingPeriod) -> tuple[PeriodReceiptRow, ...]:
+    """List the files kept with a period's transactions."""
+    query = select(Transaction).where(Transaction.booked_on.between(*span), Transaction.receipt_digest.is_not(None))
+    return tuple(
+        PeriodReceiptRow(
+            on=transaction.booked_on or transaction.paid_on,
+            piece=transaction.number or f"OP-{transaction.id}",
+            description=transaction.description,
+            amount=transaction.amount,
+            file_name=transaction.receipt_name,
+            digest=transaction.receipt_digest or "",
+        )
+        for transaction in session.scalars(query.order_by(Transaction.booked_on, Transaction.id))
+    )
+
+
+def compute_dues_totals(
+    dues: Sequence[PeriodDueRow], payments: Sequence[PeriodPaymentRow]
+) -> tuple[DuesBalanceTotal, ...]:
+    """Compute the five terms of the dues balance; money kept as credit counts as received in advance."""
+    for_dues = [row for row in payments if row.year or not row.reference]
+    received: Decimal = sum((row.amount for row in for_dues), ZERO)
+    amounts_and_counted = {
+        DuesBalanceTerm.OWED_BEFORE: (
+            sum((row.owed_before for row in dues), ZERO),
+            {row.party_id for row in dues if row.owed_before},
+        ),
+        DuesBalanceTerm.CALLED: (sum((row.called for row in dues), ZERO), [row for row in dues if row.called > 0]),
+        DuesBalanceTerm.RECEIVED: (received, {row.payment for row in for_dues if row.amount > 0}),
+        DuesBalanceTerm.ADVANCES: (received - sum((row.settled for row in dues), ZERO), ()),
+        DuesBalanceTerm.OWED_AFTER: (sum((row.owed for row in dues), ZERO), {row.party_id for row in dues if row.owed}),
+    }
+    return tuple(
+        DuesBalanceTotal(term=term, amount=amount, count=len(counted))
+        for term, (amount, counted) in amounts_and_counted.items()
+    )

@@ -1,0 +1,295 @@
+"""Define the read-only accounting data of a period, for the screen, the CLI and the documents."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.association.rules import Territory
+from secretariat.features.closing.rules.chart_of_accounts import JournalCode, LedgerAccount
+from secretariat.features.ledger.rows import ReceivableRow
+from secretariat.features.ledger.rows.invoices import InvoiceRow
+from secretariat.features.ledger.rules import ZERO, AccountingBasis, PaymentMethod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
+
+
+class AccountingDocumentKind(enum.StrEnum):
+    """List the documents that the accountant's export may contain besides its cover page."""
+
+    JOURNAL = "journal"
+    BALANCE = "balance"
+    PAYMENTS = "payments"
+    DUES = "dues"
+    OWED = "owed"
+    INVOICES = "invoices"
+    SLIPS = "slips"
+    LINES = "lines"
+    RECEIPTS = "receipts"
+    HOURS = "hours"
+
+
+class ClosingIssueKind(enum.StrEnum):
+    """List the kinds of closing issues; none of them prevents the export."""
+
+    NO_OPENING = "no_opening"
+    NO_STATEMENT = "no_statement"
+    STATEMENT = "statement"
+    DISAGREEING = "disagreeing"
+    LINES = "lines"
+    BANK_DIFFERENCE = "apart"
+    UNSEEN = "unseen"
+    NEGATIVE_CASH = "negative_cash"
+    CHEQUES = "cheques"
+    KEPT = "kept"
+    CREDITS = "credits"
+    LEFT = "left"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClosingIssue:
+    """Summarise the unresolved items of one kind in a period.
+
+    Issues of one account have its name in ``account``, and may have ``days``. For bank lines and transactions,
+    ``amount`` is the money received less ``spent``. ``pieces`` holds voucher numbers.
+    """
+
+    lack: ClosingIssueKind
+    count: int = 1
+    amount: Decimal | None = None
+    spent: Decimal = Decimal(0)
+    days: AccountingPeriod | None = None
+    account: str = ""
+    pieces: tuple[str, ...] = ()
+
+
+class JournalLine(NamedTuple):
+    """Hold a debit (positive) or a credit on an account number; ``party_id`` is set on third-party accounts."""
+
+    account: str
+    account_name: str
+    party_id: int | None
+    amount: Decimal
+
+
+class AccountingEntry(NamedTuple):
+    """Hold a balanced entry of the accountant's journal; ``piece`` is its voucher number."""
+
+    on: date
+    book: JournalCode
+    piece: str
+    label: str
+    lines: tuple[JournalLine, ...]
+
+    def net_amount(self, *prefixes: str) -> Decimal:
+        """Return the debits minus the credits on the accounts whose number starts with one of the prefixes."""
+        return sum((line.amount for line in self.lines if line.account.startswith(prefixes)), ZERO)
+
+
+class DuesBalanceTerm(enum.StrEnum):
+    """List the terms of the dues balance: owed before + called − received + advances = owed after."""
+
+    OWED_BEFORE = "owed_before"
+    CALLED = "called"
+    RECEIVED = "received"
+    ADVANCES = "advances"
+    OWED_AFTER = "owed_after"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DuesBalanceTotal:
+    """Hold one term of the dues balance; ``count`` is the number of members, dues or payments."""
+
+    term: DuesBalanceTerm
+    amount: Decimal
+    count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PeriodPaymentRow:
+    """Describe what a payment gave to one receivable or category in a period; credit has no ``reference``.
+
+    A payment cancelled within the period has a zero ``amount``, and its original amount in ``cancelled``.
+    """
+
+    on: date
+    payment: str
+    party_id: int | None
+    name: str
+    payer: str
+    method: PaymentMethod
+    payment_reference: str
+    reference: str
+    year: str
+    amount: Decimal
+    cancelled: Decimal | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PeriodDueRow:
+    """Describe a due over a period: ``owed_before`` + ``called`` − ``settled`` = ``owed``."""
+
+    party_id: int
+    name: str
+    reference: str
+    year: str
+    due_on: date
+    owed_before: Decimal
+    called: Decimal
+    settled: Decimal
+    owed: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PeriodChequeRow:
+    """Describe a deposited cheque; ``unpaid_on`` is set if it bounced within the period."""
+
+    deposit_slip: str
+    on: date
+    name: str
+    bank: str
+    cheque_number: str
+    amount: Decimal
+    unpaid_on: date | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PeriodBankLineRow:
+    """Describe a bank line with the voucher numbers of its transactions; ``is_waiting`` means unmatched.
+
+    An online payment reaches the bank later, as another line.
+    """
+
+    on: date
+    account: str
+    file_name: str
+    text: str
+    amount: Decimal
+    pieces: tuple[str, ...]
+    is_waiting: bool
+    is_online: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AccountantExportRow:
+    """Describe an earlier export; it is outdated once its figures change or its period is unlocked."""
+
+    made_on: date
+    made_by: str
+    digest: str
+    is_outdated: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PeriodLockRow:
+    """Describe the lock that covers a whole period."""
+
+    until: date
+    locked_on: date
+    locked_by: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VolunteerPeriodRow:
+    """Hold the volunteer time under one hourly rate; ``worth`` is None without a rate (domain 10.2)."""
+
+    first_on: date
+    last_on: date
+    minutes: int
+    rate: Decimal | None
+    worth: Decimal | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PeriodReceiptRow:
+    """Describe the file kept with a transaction, whose voucher number is ``piece``."""
+
+    on: date
+    piece: str
+    description: str
+    amount: Decimal
+    file_name: str
+    digest: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PeriodAccounts:
+    """Hold the accounts of a period as of ``today``; ``year`` is its label if it is a full financial year.
+
+    ``members`` maps party ids to ``(number, name)``, and ``numbers`` maps accounts to their numbers. ``figures`` is a
+    hash of the entries. ``years`` and ``quarters`` are the selectable periods, latest first.
+    """
+
+    association: AssociationDetail
+    span: AccountingPeriod
+    year: str
+    today: date
+    years: tuple[AccountingPeriod, ...]
+    quarters: tuple[AccountingPeriod, ...]
+    basis: AccountingBasis
+    entries: tuple[AccountingEntry, ...]
+    members: Mapping[int, tuple[str, str]]
+    numbers: Mapping[LedgerAccount, str]
+    figures: str
+    totals: tuple[DuesBalanceTotal, ...]
+    gaps: tuple[ClosingIssue, ...]
+    payments: tuple[PeriodPaymentRow, ...]
+    dues: tuple[PeriodDueRow, ...]
+    owed: tuple[ReceivableRow, ...]
+    receipts: tuple[PeriodReceiptRow, ...]
+    invoices: tuple[InvoiceRow, ...]
+    cheques: tuple[PeriodChequeRow, ...]
+    lines: tuple[PeriodBankLineRow, ...]
+    files: tuple[AccountantExportRow, ...]  # the latest first
+    locking: PeriodLockRow | None
+    locked_until: date | None
+    features: frozenset[str]  # names of those in use
+    volunteered: tuple[VolunteerPeriodRow, ...] = ()
+
+    @property
+    def is_over(self) -> bool:
+        return self.span.last_on < self.today
+
+    @property
+    def is_empty(self) -> bool:
+        """Return whether the period has no activity and nothing is owed."""
+        has_entries = any(entry.book is not JournalCode.OPENING for entry in self.entries)
+        return not (has_entries or self.payments or self.lines or self.owed)
+
+    @property
+    def wants_fec(self) -> bool:
+        """Return whether a FEC export applies: a full year, in euros, outside New Caledonia.
+
+        An association of persons is not asked for the SIRET that a FEC needs.
+        """
+        association = self.association
+        if not (association.siret or association.member_kind.has_organisations):
+            return False
+        return bool(self.year) and association.territory is Territory.METROPOLE and association.currency == "EUR"
+
+    @property
+    def has_fec(self) -> bool:
+        """Return whether a FEC applies and can be produced; its file name needs the SIREN."""
+        return self.wants_fec and bool(self.association.siret)
+
+    @property
+    def last_export(self) -> AccountantExportRow | None:
+        """Return the latest export of this period, or None."""
+        return next(iter(self.files), None)
+
+    def net_amount(self, *prefixes: str) -> Decimal:
+        """Return the closing balance, debit positive, of the accounts whose number starts with one of the prefixes."""
+        return sum((entry.net_amount(*prefixes) for entry in self.entries), ZERO)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AccountantExportResult:
+    """Hold an archive's hash and file names; ``is_same`` is true if an earlier archive was reused."""
+
+    digest: str
+    names: tuple[str, ...]
+    is_same: bool

@@ -1,0 +1,129 @@
+"""Format the accounting texts shared by the screen, the CLI and the export's cover page."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import (
+    format_date,
+    format_day_month,
+    format_money,
+    format_short_date,
+)
+from secretariat.features.association.rules import Territory
+from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind, PeriodAccounts
+from secretariat.features.ledger.rules import ZERO, AccountingBasis
+from secretariat.features.ledger.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
+
+_GIFTS = "754"
+
+
+def format_accounting_period(span: AccountingPeriod) -> str:
+    """Format a period, e.g. « du 1er janvier au 31 décembre 2026 »."""
+    first = format_day_month if span.first_on.year == span.last_on.year else format_date
+    return _("from {first} to {last}", first=first(span.first_on), last=format_date(span.last_on))
+
+
+def build_archive_name(accounts: PeriodAccounts) -> str:
+    """Return the file name of the accountant's export, e.g. « Dossier-2026.zip »."""
+    return _("Accounts-{period}", period=accounts.year or "_".join(map(date.isoformat, accounts.span))) + ".zip"
+
+
+def format_basis(accounts: PeriodAccounts) -> str:
+    """Say in one sentence on which date income and expenses count in a period's journal."""
+    if accounts.basis is AccountingBasis.CASH:
+        return _("Cash basis: income and expenses count on the day they are paid.")
+    return _("Accrual basis: income and expenses count as soon as they are owed.")
+
+
+def list_result_lines(accounts: PeriodAccounts) -> list[tuple[str, Decimal]]:
+    """Return ``(label, amount)`` for a period's income, expenses and result, then for each account at its end."""
+    income, expenses = -accounts.net_amount("7"), accounts.net_amount("6")
+    balances: dict[str, Decimal] = {}
+    for entry in accounts.entries:
+        for line in entry.lines:
+            if line.account.startswith("5"):
+                balances[line.account_name] = balances.get(line.account_name, ZERO) + line.amount
+    on = format_short_date(min(accounts.span.last_on, max(accounts.today, accounts.span.first_on)))
+    return [
+        (pgettext("books", "Income"), income),
+        (pgettext("books", "Expenses"), expenses),
+        (pgettext("books", "Result"), income - expenses),
+        *((_("{account} on {date}", account=name, date=on), amount) for name, amount in balances.items() if amount),
+    ]
+
+
+def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
+    """Return ``(title, effect on the accounts)`` for a closing issue; ``code`` is the currency."""
+    count, amount = gap.count, _format_received_and_spent(gap, code) if gap.spent else format_money(gap.amount, code)
+    first, last = map(format_short_date, gap.days) if gap.days else ("", "")
+    match gap.lack:
+        case ClosingIssueKind.NO_OPENING:
+            title = _("The opening balance of “{account}” is missing", account=gap.account)
+            return title, _("The account is counted as starting from zero")
+        case ClosingIssueKind.NO_STATEMENT:
+            return _("No bank statement"), _("The balances were not checked against a statement")
+        case ClosingIssueKind.STATEMENT:
+            title = _("Statement from {first} to {last}", first=first, last=last)
+            return title, _("{account}: the balance cannot be checked without this statement", account=gap.account)
+        case ClosingIssueKind.DISAGREEING:
+            title = _("Two statements disagree from {first} to {last}", first=first, last=last)
+            return title, _("{account}: a transaction may be counted twice", account=gap.account)
+        case ClosingIssueKind.LINES:
+            title = ngettext("{count} bank line to match", "{count} bank lines to match", count)
+            return title, _("{amount}, not in the accounts yet", amount=amount)
+        case ClosingIssueKind.BANK_DIFFERENCE:
+            assert gap.amount is not None
+            title = _("The balance of “{account}” differs from the statement of {date}", account=gap.account, date=last)
+            amount = format_money(abs(gap.amount), code)
+            if gap.amount > 0:
+                return title, _("{amount} more than at the bank", amount=amount)
+            return title, _("{amount} less than at the bank", amount=amount)
+        case ClosingIssueKind.UNSEEN:
+            title = ngettext(
+                "{count} transaction is on no statement", "{count} transactions are on no statement", count
+            )
+            return title, _("{amount}, counted in the bank balance", amount=amount)
+        case ClosingIssueKind.NEGATIVE_CASH:
+            title = _("“{account}” is below zero on {date}", account=gap.account, date=last)
+            return title, _("{amount}: an income or a cash withdrawal is missing", amount=amount)
+        case ClosingIssueKind.CHEQUES:
+            title = ngettext("{count} cheque not deposited", "{count} cheques not deposited", count)
+            return title, _("{amount}, counted as cheques to deposit", amount=amount)
+        case ClosingIssueKind.KEPT:
+            title = ngettext("{count} deferred cheque", "{count} deferred cheques", count)
+            return title, _("{amount}, counted once deposited", amount=amount)
+        case ClosingIssueKind.CREDITS:
+            title = ngettext("{count} payment from an unknown payer", "{count} payments from unknown payers", count)
+            return title, _("{amount}, not counted as income", amount=amount)
+        case ClosingIssueKind.LEFT:
+            title = ngettext("{count} due owed by a former member", "{count} dues owed by former members", count)
+            return title, _("{amount}, still counted as owed", amount=amount)
+
+
+def _format_received_and_spent(gap: ClosingIssue, code: str) -> str:
+    """Format the received and spent amounts separately, since their net matches no account balance."""
+    received, spent = gap.spent + (gap.amount or 0), format_money(gap.spent, code)
+    if not received:
+        return _("{spent} spent", spent=spent)
+    return _("{came} received and {spent} spent", came=format_money(received, code), spent=spent)
+
+
+def format_gift_declaration_reminder(accounts: PeriodAccounts) -> str:
+    """Return the reminder to declare tax receipts for a full year with gifts; otherwise an empty string."""
+    has_gifts = bool(accounts.net_amount(_GIFTS))
+    if not (has_gifts and accounts.year and accounts.association.territory is Territory.METROPOLE):
+        return ""
+    message = _("If tax receipts were issued for gifts, declare their number and total online by {date}.")
+    return message.format(date=format_date(compute_tax_receipt_deadline(accounts.span.last_on)))
+
+
+def format_lock_status(accounts: PeriodAccounts) -> str:
+    """Describe a period as locked or provisional; empty if it has ended but is not locked."""
+    if (locking := accounts.locking) is None:
+        return "" if accounts.is_over else _("The period is not over: these figures are provisional.")
+    if locking.locked_by:
+        return _("Locked on {date}, by {name}.", date=format_date(locking.locked_on), name=locking.locked_by)
+    return _("Locked on {date}", date=format_date(locking.locked_on)) + "."

@@ -1,0 +1,217 @@
+"""Define the ``finance`` commands."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from secretariat.cli.command_context import (
+    CommandContext,
+    add_command,
+    add_command_group,
+    check_document_path,
+    parse_year_argument,
+)
+from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.money import get_currency, parse_amount
+from secretariat.core.text_normalization import name_key
+from secretariat.features.ledger.commands import SaveAccount, SaveFinanceCategory, SaveTransaction, SplitDraft
+from secretariat.features.ledger.report_tables import (
+    build_printed_tables,
+    describe_basis,
+    format_report_dates,
+    format_report_title,
+)
+from secretariat.features.ledger.rows import AccountRow, FinanceCategoryRow
+from secretariat.features.ledger.rows.financial_report import FinancialReport
+from secretariat.features.ledger.rules import AccountingBasis, AccountKind, CategoryKind
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+Named = TypeVar("Named", AccountRow, FinanceCategoryRow)
+
+
+def add_commands(commands: Any) -> None:
+    """Register the ``finance`` subcommands."""
+    finance = add_command_group(commands, "finance", _("accounts, income, expenses and the financial report"))
+    accounts = add_command_group(finance, "account", _("manage the accounts: bank, savings, cash"))
+    add_command(accounts, "list", print_accounts, _("list the accounts with their balances"), has_json=True)
+    account = add_command(accounts, "add", add_account, _("add an account"), has_json=True)
+    kinds = [kind.value for kind in AccountKind if kind is not AccountKind.CHEQUES]
+    account.add_argument("--kind", choices=kinds, default=AccountKind.BANK.value)
+    account.add_argument("--opening", metavar=_("AMOUNT"), default="", help=_("its balance on the morning of that day"))
+    categories = add_command_group(finance, "category", _("the categories of income and expenses"))
+    add_command(categories, "list", print_categories, _("list the categories"), has_json=True)
+    category = add_command(categories, "add", add_category, _("add a category"), has_json=True)
+    category.add_argument("--kind", choices=[kind.value for kind in CategoryKind], required=True)
+    for parser in (account, category):
+        parser.add_argument("name", metavar="NAME")
+        parser.add_argument("--number", default="", help=_("the account number for the accountant"))
+    income = add_command(finance, "income", record_income_or_expense, _("record an income"), has_json=True)
+    expense = add_command(finance, "expense", record_income_or_expense, _("record an expense"), has_json=True)
+    for parser, kind in ((income, CategoryKind.INCOME), (expense, CategoryKind.EXPENSE)):
+        parser.set_defaults(kind=kind)
+        parser.add_argument("--account", metavar="NAME", required=True)
+        parser.add_argument("--category", metavar="NAME", required=True)
+    transfer = add_command(finance, "transfer", record_transfer, _("move money between two accounts"), has_json=True)
+    transfer.add_argument("--from", dest="source", metavar="NAME", required=True)
+    transfer.add_argument("--to", dest="target", metavar="NAME", required=True)
+    for parser in (income, expense, transfer):
+        parser.add_argument("amount", metavar=_("AMOUNT"))
+        parser.add_argument("--label", metavar="TEXT", default="")
+    for parser in (account, income, expense, transfer):
+        parser.add_argument("--on", metavar=_("DATE"), default="")
+    report = add_command(finance, "report", print_report, _("show the financial report of a year"), has_json=True)
+    report.add_argument(
+        "--year",
+        type=parse_year_argument,
+        metavar="Y",
+        help=_("the calendar year in which the association’s year starts"),
+    )
+    report.add_argument("--basis", choices=[basis.value for basis in AccountingBasis])
+    report.add_argument("--pdf", metavar=_("FILE"))
+    report.add_argument("--xlsx", metavar=_("FILE"))
+
+
+def print_report(context: CommandContext, arguments: Any) -> None:
+    finance = context.app.ledger
+    report = finance.report(arguments.year, AccountingBasis(arguments.basis) if arguments.basis else None)
+    if arguments.pdf:
+        finance.write_report_pdf(report, check_document_path(arguments.pdf, ending=".pdf"))
+    if arguments.xlsx:
+        finance.write_report_workbook(report, check_document_path(arguments.xlsx, ending=".xlsx"))
+    if arguments.json:
+        echo_json(_build_report_json(report))
+        return
+    for line in (format_report_title(report), format_report_dates(report), describe_basis(report)):
+        echo(line)
+    for table in build_printed_tables(report):
+        echo("")
+        echo_table(
+            (table.title, *table.headers),
+            [
+                (line.label, *(format_money(cell.amount, report.currency) for cell in line.cells))
+                for line in table.lines
+            ],
+        )
+
+
+def _build_report_json(report: FinancialReport) -> dict[str, object]:
+    totals = ("income", "expenses", "result", "owed", "to_pay", "credits", "vat", "deferred", "advance_dues")
+    return {
+        "year": report.year,
+        "basis": report.basis.value,
+        "currency": report.currency,
+        **{name: f"{getattr(report, name):.2f}" for name in totals},
+        "categories": [
+            {"name": row.name, "kind": row.kind.value, "amount": f"{row.amount:.2f}"}
+            for row in report.categories
+            if row.amount
+        ],
+        "accounts": [
+            {"name": row.name, "opening": f"{row.opening:.2f}", "closing": f"{row.closing:.2f}"}
+            for row in report.accounts
+        ],
+    }
+
+
+def print_accounts(context: CommandContext, arguments: Any) -> None:
+    rows, currency = context.app.ledger.accounts(), context.app.association.detail().currency
+    if arguments.json:
+        echo_json_rows(rows, "name kind balance")
+    else:
+        echo_table((_("Account"), _("Balance")), [(row.name, format_money(row.balance, currency)) for row in rows])
+
+
+def print_categories(context: CommandContext, arguments: Any) -> None:
+    rows = context.app.ledger.categories()
+    if arguments.json:
+        echo_json_rows(rows, "name kind number=ledger_number")
+    else:
+        echo_table((_("Category"), _("Number")), [(row.name, row.ledger_number) for row in rows])
+
+
+def add_account(context: CommandContext, arguments: Any) -> None:
+    app = context.app
+    command = SaveAccount(
+        name=arguments.name,
+        kind=AccountKind(arguments.kind),
+        opening_balance=_parse_amount(app, arguments.opening or "0"),
+        opened_on=_parse_day(app, arguments.on) if arguments.opening or arguments.on else None,
+        ledger_number=arguments.number,
+    )
+    _echo_saved(arguments, app.ledger.save_account(command), _("Account saved: {name}", name=command.name))
+
+
+def add_category(context: CommandContext, arguments: Any) -> None:
+    """Add a category; one that exists already under that name is kept and shown."""
+    finance, kind = context.app.ledger, CategoryKind(arguments.kind)
+    same = (row for row in finance.categories() if (row.kind, name_key(row.name)) == (kind, name_key(arguments.name)))
+    existing = next(same, None)
+    command = SaveFinanceCategory(
+        id=existing.id if existing else None, name=arguments.name, kind=kind, ledger_number=arguments.number
+    )
+    _echo_saved(arguments, finance.save_category(command), _("Category saved: {name}", name=command.name))
+
+
+def record_income_or_expense(context: CommandContext, arguments: Any) -> None:
+    app, amount = context.app, _parse_positive_amount(context.app, arguments.amount)
+    # A category of the other side is allowed, as for a supplier's refund, but a namesake of this side comes first.
+    categories = sorted(app.ledger.categories(), key=lambda row: row.kind is not arguments.kind)
+    category = find_by_name(categories, arguments.category)
+    split = SplitDraft(amount if arguments.kind is CategoryKind.INCOME else -amount, category_id=category.id)
+    _save_transaction(app, arguments, arguments.account, split)
+
+
+def record_transfer(context: CommandContext, arguments: Any) -> None:
+    app = context.app
+    source = find_by_name(app.ledger.accounts(), arguments.source)
+    split = SplitDraft(_parse_positive_amount(app, arguments.amount), account_id=source.id)
+    _save_transaction(app, arguments, arguments.target, split)
+
+
+def find_by_name(rows: Sequence[Named], name: str) -> Named:
+    """Return the first account or category with a name, whatever its case and accents. Raises ``NotFoundError``."""
+    for row in rows:
+        if name_key(row.name) == name_key(name):
+            return row
+    names = ", ".join(row.name for row in rows)
+    raise NotFoundError(N_("“{name}” does not exist. Choose among: {names}."), name=name, names=names)
+
+
+def _save_transaction(app: Application, arguments: Any, account: str, split: SplitDraft) -> None:
+    command = SaveTransaction(
+        paid_on=_parse_day(app, arguments.on),
+        account_id=find_by_name(app.ledger.accounts(), account).id,
+        description=arguments.label,
+        splits=(split,),
+    )
+    _echo_saved(arguments, app.ledger.save_transaction(command), _("Transaction recorded"))
+
+
+def _echo_saved(arguments: Any, record_id: int, message: str) -> None:
+    if arguments.json:
+        echo_json({"id": record_id})
+    else:
+        echo(message)
+
+
+def _parse_amount(app: Application, text: str) -> Decimal:
+    return parse_amount(text, get_currency(app.association.detail().currency))
+
+
+def _parse_positive_amount(app: Application, text: str) -> Decimal:
+    if (amount := _parse_amount(app, text)) <= 0:
+        raise UserError(N_("Enter an amount above zero."))
+    return amount
+
+
+def _parse_day(app: Application, text: str) -> date:
+    return parse_date(text, DateTense.PAST, app.today) if text else app.today

@@ -1,0 +1,160 @@
+"""Define the validated requests that change the book. Each raises ``ValidationError``."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import TYPE_CHECKING, NamedTuple
+
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKind, PaymentMethod
+
+if TYPE_CHECKING:
+    from secretariat.features.ledger.queries.allocations import Allocation
+
+
+class SplitDraft(NamedTuple):
+    """Hold a split that is yet to be saved. One that names no receivable, category or account is kept as credit."""
+
+    amount: Decimal
+    receivable_id: int | None = None
+    category_id: int | None = None
+    account_id: int | None = None
+    event_id: int | None = None
+
+    @classmethod
+    def from_allocation(cls, allocation: Allocation, amount: Decimal) -> SplitDraft:
+        """Build a split of an amount with the same destination as an allocation."""
+        return cls(amount, allocation.receivable_id, allocation.category_id, event_id=allocation.event_id)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveAccount:
+    """Add an account, or update account ``id``. ``opening_balance`` is its balance on the morning of ``opened_on``.
+
+    A new account takes the place of the unnamed one of its kind, if there is one. An empty ``ledger_number`` keeps or
+    chooses the usual one.
+    """
+
+    id: int | None = None
+    version: int | None = None
+    name: str
+    kind: AccountKind = AccountKind.BANK
+    opening_balance: Decimal = ZERO
+    opened_on: date | None = None
+    ledger_number: str = ""
+    is_closed: bool = False
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.require("name")
+        check.parse_choice("kind", AccountKind)
+        if self.opening_balance and self.opened_on is None:
+            check.add_error("opened_on", N_("Enter the day of this balance."))
+        _check_ledger_number(check, self.ledger_number, "5")
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveFinanceCategory:
+    """Add a category, or update category ``id``. An empty ``ledger_number`` keeps or chooses the usual one."""
+
+    id: int | None = None
+    version: int | None = None
+    name: str
+    kind: CategoryKind
+    ledger_number: str = ""
+    is_hidden: bool = False
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.require("name")
+        check.parse_choice("kind", CategoryKind)
+        _check_ledger_number(check, self.ledger_number, "7" if self.kind == CategoryKind.INCOME else "6")
+        check.finish()
+
+
+def _check_ledger_number(check: FieldValidator, number: str, first_digit: str) -> None:
+    if number and not re.fullmatch(first_digit + r"\d\d[0-9A-Z]{0,9}", number, re.ASCII):  # FEC-3
+        check.add_error(
+            "ledger_number", N_("Enter a number of at least three digits that begins with {digit}."), digit=first_digit
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReceiptFile:
+    """Hold a file to keep with a transaction; one without content removes the current file."""
+
+    name: str = ""
+    content: bytes = b""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveTransaction:
+    """Record an income, an expense or a transfer, or correct transaction ``id``.
+
+    The amount is the sum of ``splits``: positive if money enters the account. The account is by default that of
+    ``method``. Money received by cheque, or from a party for a receivable or as credit, becomes a numbered payment; a
+    cheque then goes to the cheques in hand. ``receipt`` None keeps the current file.
+    """
+
+    id: int | None = None
+    version: int | None = None
+    paid_on: date
+    splits: tuple[SplitDraft, ...]
+    account_id: int | None = None
+    description: str = ""
+    party_id: int | None = None
+    payer: str = ""
+    method: PaymentMethod = PaymentMethod.UNKNOWN
+    cheque_number: str = ""
+    bank: str = ""
+    note: str = ""
+    receipt: ReceiptFile | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.parse_choice("method", PaymentMethod)
+        if not self.amount:
+            check.add_error("amount", N_("Enter the amount."))
+        if self.account_id is not None and any(split.account_id == self.account_id for split in self.splits):
+            check.add_error("account_id", N_("Choose two different accounts."))
+        check.finish()
+
+    @property
+    def amount(self) -> Decimal:
+        return sum((split.amount for split in self.splits), ZERO)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveReceivable:
+    """Record a sale or a promise, or correct receivable ``id``; a negative amount is a bill or an expense claim."""
+
+    id: int | None = None
+    version: int | None = None
+    called_on: date
+    due_on: date | None = None
+    amount: Decimal
+    category_id: int
+    description: str
+    party_id: int | None = None
+    counterparty: str = ""
+    event_id: int | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.require("description")
+        if not self.amount:
+            check.add_error("amount", N_("Enter the amount."))
+        if self.party_id is None and not self.counterparty:
+            check.add_error("party_id", N_("Enter the name of the person or organisation."))
+        if self.due_on is not None and self.due_on < self.called_on:
+            check.add_error("due_on", N_("The due date cannot be before the date."))
+        check.finish()

@@ -1,0 +1,143 @@
+"""Give a demonstration its opening balances, and the expenses, gifts and budget of each year that has dues."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import timedelta
+from decimal import Decimal
+from typing import TYPE_CHECKING, NamedTuple
+
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.i18n import N_
+from secretariat.features.ledger.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
+from secretariat.features.ledger.models import Budget
+from secretariat.features.ledger.rows import TransactionFilter, TransactionRow
+from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.periods import AccountingPeriod, list_years_since
+from secretariat.features.ledger.service import record_transaction
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+class _YearlyItem(NamedTuple):
+    """Describe money that moves in some months of each year, as thousandths of a year's dues each time."""
+
+    label: str
+    category: CategoryKey
+    share: int
+    months: Sequence[int]  # counted from the start of the year
+    name: str = ""
+    account: AccountKind = AccountKind.BANK
+
+
+_QUARTERS = (1, 4, 7, 10)
+_CLUB_ITEMS = (
+    _YearlyItem("Assurance du club", CategoryKey.INSURANCE, -95, (1,), "Mutuelle des Deux-Rives"),
+    _YearlyItem("Affiliation à la fédération", CategoryKey.AFFILIATIONS, -310, (2,)),
+    _YearlyItem("Location de la salle", CategoryKey.RENT, -45, _QUARTERS, "Mairie de Coulon"),
+    _YearlyItem("Cartes et peinture de balisage", CategoryKey.SUPPLIES, -37, (0, 6)),
+    _YearlyItem("Reconnaissance des parcours", CategoryKey.TRAVEL, -28, (3, 8)),
+    _YearlyItem("Pot de l’assemblée générale", CategoryKey.RECEPTIONS, -31, (2,), "", AccountKind.CASH),
+    _YearlyItem("Traiteur du repas de fin de saison", CategoryKey.RECEPTIONS, -340, (9,)),
+    _YearlyItem("Frais de tenue de compte", CategoryKey.BANK_FEES, -9, (3, 9)),
+    _YearlyItem("Buvette de la marche d’automne", CategoryKey.SALES, 88, (1,), "", AccountKind.CASH),
+    _YearlyItem("Don", CategoryKey.GIFTS, 50, (3,), "Jeanne Moreau"),
+    _YearlyItem("Intérêts du livret", CategoryKey.INTEREST, 24, (4,), "", AccountKind.SAVINGS),
+)
+_CLUSTER_ITEMS = (
+    _YearlyItem("Loyer des bureaux", CategoryKey.RENT, -32, _QUARTERS, "SCI des Halles"),
+    _YearlyItem("Salaires du trimestre", CategoryKey.SALARIES, -118, (2, 5, 8, 11)),
+    _YearlyItem("Charges sociales du trimestre", CategoryKey.SOCIAL_CHARGES, -49, (2, 5, 8, 11)),
+    _YearlyItem("Assurance", CategoryKey.INSURANCE, -11, (1,), "Mutuelle des Deux-Rives"),
+    _YearlyItem("Honoraires de l’expert-comptable", CategoryKey.PROFESSIONAL_FEES, -34, (4,), "Cabinet Lemaire"),
+    _YearlyItem("Impression de l’annuaire", CategoryKey.ADVERTISING, -23, (3,)),
+    _YearlyItem("Traiteur", CategoryKey.RECEPTIONS, -41, (5, 10)),
+    _YearlyItem("Téléphone et internet", CategoryKey.POSTAGE, -6, (1, 7)),
+    _YearlyItem("Frais de tenue de compte", CategoryKey.BANK_FEES, -1, (5, 11)),
+    _YearlyItem("Partenariat annuel", CategoryKey.SPONSORING, 45, (2,), "Banque du Val"),
+    _YearlyItem("Don", CategoryKey.GIFTS, 10, (8,), "Fondation Horizon"),
+    _YearlyItem("Intérêts du livret", CategoryKey.INTEREST, 7, (0,), "", AccountKind.SAVINGS),
+)
+_OPENING_SHARES = {AccountKind.BANK: 620, AccountKind.SAVINGS: 900, AccountKind.CASH: 2}
+
+
+def create_demo_book(app: Application, *, is_club: bool) -> None:
+    """Add the sample money, scaled to the dues already received."""
+    finance, today = app.ledger, app.today
+    payments = finance.transactions(TransactionFilter())
+    if not payments:
+        return
+    years = list_years_since(
+        payments[-1].booked_on, AccountingPeriod.from_months(app.association.period().starts_on, 12)
+    )
+    categories = {row.key: row.id for row in finance.categories()}
+    dues = finance.transactions(TransactionFilter(category_id=categories[CategoryKey.DUES]))
+    unit = sum((row.share for row in dues), ZERO) / len(years) / 1000
+    names = {AccountKind.BANK: "Banque", AccountKind.SAVINGS: "Livret A", AccountKind.CASH: "Caisse"}
+    finance.save_accounts(
+        SaveAccount(
+            name=names[kind], kind=kind, opening_balance=Decimal(round(share * unit)), opened_on=years[-1].first_on
+        )
+        for kind, share in _OPENING_SHARES.items()
+    )
+    accounts = {row.kind: row.id for row in reversed(finance.accounts())}
+    last_statement_on = add_months(today.replace(day=1), -1)
+    items = _CLUB_ITEMS if is_club else _CLUSTER_ITEMS
+    with app.store.write(N_("Sample transactions added")) as write:
+        for age, year in enumerate(years):
+            commands = _iter_items(items, year, unit * (100 - 4 * age) / 100, categories, accounts)
+            for command in (*commands, *_iter_cash_deposits(payments, year, accounts)):
+                if command.paid_on <= today:
+                    transaction = record_transaction(write, command)
+                    transaction.is_cleared = command.paid_on < last_statement_on
+            budget: defaultdict[CategoryKey, int] = defaultdict(int, {CategoryKey.DUES: 1000})
+            for item in items:
+                budget[item.category] += abs(item.share) * len(item.months)
+            for key, share in budget.items():
+                amount = Decimal(f"{share * unit:.2g}").quantize(ZERO)
+                write.add(Budget(category_id=categories[key], year=year.first_on.year, amount=amount))
+    finance.save_receivable(
+        SaveReceivable(
+            called_on=today - timedelta(days=6),
+            amount=-Decimal(max(1, round(unit * (19 if is_club else 1)))),
+            category_id=categories[CategoryKey.TRAVEL],
+            description="Note de frais",
+            counterparty="Paul Garnier",
+        )
+    )
+    finance.set_cleared([row.id for row in payments if row.booked_on < last_statement_on], True)
+
+
+def _iter_items(
+    items: Sequence[_YearlyItem],
+    year: AccountingPeriod,
+    unit: Decimal,
+    categories: Mapping[CategoryKey | None, int],
+    accounts: Mapping[AccountKind, int],
+) -> Iterator[SaveTransaction]:
+    for position, item in enumerate(items):
+        for month in item.months:
+            yield SaveTransaction(
+                paid_on=add_months(year.first_on, month) + timedelta(days=4 + 2 * position),
+                splits=(SplitDraft(Decimal(round(item.share * unit) or -1), category_id=categories[item.category]),),
+                account_id=accounts[item.account],
+                description=item.label,
+                payer=item.name,
+                method=PaymentMethod.CASH if item.account is AccountKind.CASH else PaymentMethod.TRANSFER,
+            )
+
+
+def _iter_cash_deposits(
+    payments: Sequence[TransactionRow], year: AccountingPeriod, accounts: Mapping[AccountKind, int]
+) -> Iterator[SaveTransaction]:
+    """Yield the transfer to the bank of the dues that a year received in cash, if there are any."""
+    cash = [row for row in payments if row.account_id == accounts[AccountKind.CASH] and year.contains(row.booked_on)]
+    if cash:
+        yield SaveTransaction(
+            paid_on=cash[0].booked_on + timedelta(days=7),
+            splits=(SplitDraft(sum((row.amount for row in cash), ZERO), account_id=accounts[AccountKind.CASH]),),
+            account_id=accounts[AccountKind.BANK],
+            description="Dépôt d’espèces",
+        )

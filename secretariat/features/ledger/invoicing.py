@@ -1,0 +1,87 @@
+"""Protect invoiced debts, even while invoices are switched off: only a credit note cancels an invoice (COT-7)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
+from typing import Any
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.db.change_journal import RowChange
+from secretariat.db.undo import NothingToUndoError
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import add_switch_hint, load_today
+from secretariat.features.ledger.models import Invoice, Receivable
+from secretariat.features.ledger.queries.invoices import load_invoice_rows
+
+INVOICES_COUNTER = "dues.credit_invoices"
+
+
+class InvoiceImmutableError(UserError):
+    """Raised when an action would change an invoiced debt, or credit an invoice that is not active."""
+
+
+def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
+    """Undo invoices by credit notes; being numbered, they are never deleted."""
+    active_ids = [row.id for row in load_invoice_rows(unit.session, values["ids"]) if row.is_active]
+    if not active_ids:
+        raise NothingToUndoError(N_("This invoice was already cancelled."))
+    reason, today = _("Issued by mistake"), load_today(unit)
+    notes = [issue_credit_note(unit, unit.load(Invoice, invoice_id), reason, today).number for invoice_id in active_ids]
+    unit.label(N_("Invoicing, by the credit note {notes}"), notes=" … ".join(sorted({notes[0], notes[-1]})))
+
+
+def check_invoices_preserved(_unit: WriteUnit, changes: Sequence[RowChange]) -> None:
+    """Reject an undo or redo that would delete or recreate an invoice or credit note."""
+    if any(change.table == Invoice.__tablename__ and change.operation != "update" for change in changes):
+        raise NothingToUndoError(N_("A credit note cannot be deleted. Issue a new invoice."))
+
+
+def check_not_invoiced(unit: WriteUnit, receivable: Receivable) -> None:
+    """Raise ``InvoiceImmutableError`` if a receivable has an active invoice, which freezes its amount."""
+    for row in load_invoice_rows(unit.session, receivable_ids=(receivable.id,)):
+        if row.is_active:
+            error = InvoiceImmutableError(
+                N_("Invoice {number} was issued for {reference}. Cancel it with a credit note first."),
+                reference=receivable.reference,
+                number=row.number,
+            )
+            raise add_switch_hint(unit.session, "invoices", error)
+
+
+def credit_active_invoice(unit: WriteUnit, receivable: Receivable, reason: str, today: date) -> None:
+    """Issue the credit note for the invoice of a debt that ends, if it has one. The action then cannot be undone."""
+    for row in load_invoice_rows(unit.session, receivable_ids=(receivable.id,)):
+        if row.is_active:
+            issue_credit_note(unit, unit.get(Invoice, row.id), reason, today)
+            unit.is_undoable = False
+
+
+def build_credit_note_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice about the credit notes that an action issued, unless its label names them."""
+    issued = unit.find_changed_rows(Invoice, "cancels_id").values()
+    numbers = sorted(after["number"] for _before, after in issued if after["cancels_id"])
+    if numbers and numbers[0] not in unit.values.values():
+        yield ngettext(
+            "The invoice is cancelled by the credit note {numbers}. Send it from “Invoices”.",
+            "The invoices are cancelled by the credit notes {numbers}. Send them from “Invoices”.",
+            len(numbers),
+            numbers=" … ".join(sorted({numbers[0], numbers[-1]})),
+        )
+
+
+def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, today: date) -> Invoice:
+    """Create the year's next credit note, which cancels an active invoice in full."""
+    overrides = {
+        "number": take_invoice_number(unit, "AV", today),
+        "issued_on": today,
+        "due_on": today,
+        "reason": reason,
+    }
+    return unit.add(Invoice(**Invoice.column_values(invoice) | overrides | {"cancels_id": invoice.id}))
+
+
+def take_invoice_number(unit: WriteUnit, series: str, today: date) -> str:
+    """Take the year's next number in a series: ``FAC`` for invoices, ``AV`` for credit notes."""
+    return f"{series}-{today.year}-{unit.take_number(f'{series}-{today.year}'):04d}"

@@ -1,0 +1,419 @@
+"""Define the tables of the book: accounts, categories, receivables and transactions (decision 070).
+
+Amounts are signed from the association's side: money that it receives or is owed is positive. No balance is stored.
+Each kind of receivable or transaction is a subclass in the same table, so ``select(Payment)`` finds only payments.
+"""
+
+from datetime import date
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import ForeignKey, UniqueConstraint
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.core.i18n import N_, _
+from secretariat.db.column_types import Cents, EnumType, Identifier, Json
+from secretariat.db.model_base import Record
+from secretariat.db.personal_data import (
+    LegalRetention,
+    PersonalDataSpec,
+    erased_column,
+    kept_column,
+    ownerless_tables,
+    pseudonym_column,
+)
+from secretariat.features.ledger.rules import (
+    ZERO,
+    AccountKind,
+    AdjustmentKind,
+    CategoryKey,
+    CategoryKind,
+    PaymentMethod,
+    PaymentReversal,
+    ReceivableKind,
+    TransactionKind,
+)
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.members.models import FOLLOWS_MERGE, MERGED_BY_OWN_RULE, Membership, MembershipState
+
+
+class Account(Record):
+    """Store a place where money is kept. Every file has a bank account, a cash box and the cheques in hand.
+
+    ``opening_balance`` is the balance on the morning of ``opened_on``, so it includes all earlier transactions. If it
+    was entered after a period had been locked, it shows only in periods that reach ``opening_counts_from``.
+    ``number`` comes from imported statements: an IBAN, an account number or its last digits.
+    """
+
+    __tablename__ = "bank_account"
+
+    name: Mapped[str] = mapped_column(default="")
+    kind: Mapped[AccountKind] = mapped_column(EnumType(AccountKind), default=AccountKind.BANK)
+    ledger_number: Mapped[str]
+    opening_balance: Mapped[Decimal] = mapped_column(Cents, default=ZERO)
+    opened_on: Mapped[date | None] = mapped_column(default=None)
+    opening_counts_from: Mapped[date | None] = mapped_column(default=None)
+    number: Mapped[str] = mapped_column(default="")
+    currency: Mapped[str] = mapped_column(default="")
+    is_closed: Mapped[bool] = mapped_column(default=False)
+
+    @property
+    def display_name(self) -> str:
+        return self.name or _(self.kind.label)
+
+
+class FinanceCategory(Record):
+    """Store a category of income or expenses. A given one has a ``key``, and no ``name`` until it is renamed."""
+
+    __tablename__ = "finance_category"
+    __extra__ = (UniqueConstraint("key"),)
+
+    name: Mapped[str] = mapped_column(default="")
+    key: Mapped[CategoryKey | None] = mapped_column(EnumType(CategoryKey), default=None)
+    kind: Mapped[CategoryKind] = mapped_column(EnumType(CategoryKind))
+    ledger_number: Mapped[str]
+    is_hidden: Mapped[bool] = mapped_column(default=False)
+
+    @property
+    def display_name(self) -> str:
+        return self.name or (_(self.key.label) if self.key else "")
+
+
+class Budget(Record):
+    """Store the amount, always positive, planned for a category in the financial year that starts in ``year``."""
+
+    __tablename__ = "budget"
+    __extra__ = (UniqueConstraint("category_id", "year"),)
+
+    category_id: Mapped[int] = mapped_column(ForeignKey("finance_category.id"))
+    year: Mapped[int]
+    amount: Mapped[Decimal] = mapped_column(Cents)
+
+
+class Receivable(Record):
+    """Store what somebody owes; a bill or an expense claim is a receivable with a negative amount.
+
+    ``amount`` is what was owed on ``called_on``; later changes are ``ReceivableAdjustment`` rows. ``starts_on`` and
+    ``ends_on`` give the period that it pays for, so it is earned from the later of ``called_on`` and ``starts_on``.
+    ``counterparty`` names a debtor or creditor who is not in the directory. ``debited_on`` is the date of a planned
+    direct debit. ``booked_to`` is the party recorded in locked accounts, if a merge has since moved it to another.
+    ``is_accrued`` is false for one that an upgrade found outside the accounts of a locked period: it counts only as it
+    is paid, on either basis. ``grant_id`` is no foreign key, because grants are an optional feature.
+    """
+
+    __tablename__ = "due"
+    __caused_by__ = (Membership, MembershipState)
+    __label__ = N_("Dues")
+    __extra__ = (UniqueConstraint("reference"), UniqueConstraint("payment_id"))
+    __identity__ = ReceivableKind.OTHER
+
+    kind: Mapped[ReceivableKind] = mapped_column(EnumType(ReceivableKind))
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=MERGED_BY_OWN_RULE)
+    counterparty: Mapped[str] = mapped_column(default="")
+    reference: Mapped[str]
+    description: Mapped[str] = mapped_column(default="")
+    finance_category_id: Mapped[int | None] = mapped_column(ForeignKey("finance_category.id"), index=True)
+    event_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), index=True, default=None)
+    grant_id: Mapped[int | None] = mapped_column(Identifier, default=None)
+    payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), default=None)
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    reason: Mapped[str] = mapped_column(default="")
+    starts_on: Mapped[date]
+    ends_on: Mapped[date]
+    called_on: Mapped[date]
+    due_on: Mapped[date]
+    cancelled_on: Mapped[date | None] = mapped_column(default=None)
+    is_disputed: Mapped[bool] = mapped_column(default=False)
+    promised_on: Mapped[date | None] = mapped_column(default=None)
+    debited_on: Mapped[date | None] = mapped_column(default=None)
+    booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
+    is_accrued: Mapped[bool] = mapped_column(default=True)
+    is_withdrawn: Mapped[bool] = mapped_column(default=False)  # it was cancelled by the program, not given up by a user
+    # An upgrade sets these two so that locked totals stay: the date that replaces ``starts_on`` in the entries, and the
+    # last locked date, up to which a debt given up reduces its own category.
+    earned_on: Mapped[date | None] = mapped_column(default=None)
+    former_rules_until: Mapped[date | None] = mapped_column(default=None)
+    # An upgrade clears this on a due paid before its season in a locked period, so that its entries stay as they were.
+    allows_advance: Mapped[bool] = mapped_column(default=True)
+    bracket: Mapped[str] = mapped_column(default="")  # the headcount bracket of a due
+
+
+class TicketReceivable(Receivable):
+    """Store what is owed for a place at an event; the events feature keeps its amount right."""
+
+    __identity__ = ReceivableKind.TICKET
+
+
+class GrantReceivable(Receivable):
+    """Store a grant that was awarded; the grants feature keeps its amount right."""
+
+    __identity__ = ReceivableKind.GRANT
+
+
+class Credit(Receivable):
+    """Store that part of the payment ``payment_id`` is kept for its payer.
+
+    Its amount is zero and it has no category or party, so what is kept is the sum of its splits.
+    """
+
+    __identity__ = ReceivableKind.CREDIT
+
+    if TYPE_CHECKING:
+        payment_id: Mapped[int]
+
+
+class VatLiability(Receivable):
+    """Store the one receivable that payments of VAT to the State settle.
+
+    Its amount is zero: the VAT collected follows from the adjustments and invoices of the other receivables.
+    """
+
+    __identity__ = ReceivableKind.VAT
+
+
+class ReceivableAdjustment(Record):
+    """Store a dated increase or decrease of a receivable; ``former_headcount`` is set for a headcount correction."""
+
+    __tablename__ = "due_line"
+    __caused_by__ = (Membership, MembershipState)
+
+    receivable_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
+    kind: Mapped[AdjustmentKind] = mapped_column(EnumType(AdjustmentKind))
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    reason: Mapped[str] = mapped_column(default="")
+    noted_on: Mapped[date]
+    former_headcount: Mapped[int | None] = mapped_column(default=None)
+    is_automatic: Mapped[bool] = mapped_column(default=False)  # it follows from a scale or a price; no user entered it
+
+
+class Invoice(Record):
+    """Store the invoice of a receivable, or a credit note that cancels one; never changed or deleted.
+
+    ``particulars`` is a snapshot of the names, addresses, numbers and lines at the date of issue.
+    """
+
+    __tablename__ = "invoice"
+    __caused_by__ = (Membership, MembershipState)
+    __label__ = N_("Invoices")
+    __details__ = "'', t.number, party.name, t.net + t.tax, t.issued_on"
+    __number_label__ = N_("Invoice {number}")
+    __extra__ = (UniqueConstraint("number"), UniqueConstraint("cancels_id"))
+
+    number: Mapped[str]
+    receivable_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
+    cancels_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"), default=None)
+    issued_on: Mapped[date]
+    due_on: Mapped[date]
+    taxation: Mapped[Taxation] = mapped_column(EnumType(Taxation))
+    net: Mapped[Decimal] = mapped_column(Cents)
+    tax: Mapped[Decimal] = mapped_column(Cents)
+    order_reference: Mapped[str] = mapped_column(default="")
+    reason: Mapped[str] = mapped_column(default="")
+    particulars: Mapped[dict[str, Any]] = mapped_column(Json)
+
+
+class Transaction(Record):
+    """Store money that enters or leaves an account; its splits add up to its amount.
+
+    Every sum counts it from ``booked_on``, which is None for a cheque held for later and for a numbered record
+    cancelled as a mistake. ``paid_on`` is the date that the user entered. ``payer`` names a payer or payee who is not
+    in the directory. ``payment_id`` is set on a refund, reversal or reallocation, and gives the payment that it
+    follows, whose person it shares. ``is_cleared`` means that it was seen on the account's statement. ``operation`` is
+    an idempotency key. ``booked_to`` has the same meaning as in ``Receivable``.
+    """
+
+    __tablename__ = "payment"
+    __label__ = N_("Payments")
+    __details__ = (
+        "t.kind, t.number, coalesce(party.name, t.payer), t.amount, t.paid_on, t.description, t.method, t.cheque_number"
+    )
+    __number_label__ = N_("Receipt {number}")
+    __extra__ = (UniqueConstraint("number"), UniqueConstraint("operation"))
+    __identity__ = TransactionKind.OTHER
+
+    kind: Mapped[TransactionKind] = mapped_column(EnumType(TransactionKind))
+    account_id: Mapped[int | None] = mapped_column(ForeignKey("bank_account.id"), index=True)
+    paid_on: Mapped[date]
+    booked_on: Mapped[date | None] = mapped_column(default=None)
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    description: Mapped[str] = mapped_column(default="")
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=MERGED_BY_OWN_RULE)
+    payer: Mapped[str] = mapped_column(default="")
+    payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
+    number: Mapped[str | None] = mapped_column(default=None)
+    operation: Mapped[str | None] = mapped_column(default=None)
+    method: Mapped[PaymentMethod] = mapped_column(EnumType(PaymentMethod), default=PaymentMethod.UNKNOWN)
+    cheque_number: Mapped[str] = mapped_column(default="")
+    bank: Mapped[str] = mapped_column(default="")
+    deposit_from: Mapped[date | None] = mapped_column(default=None)
+    slip_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
+    reference: Mapped[str] = mapped_column(default="")
+    ticket: Mapped[str] = mapped_column(default="")  # its number at a ticket site; ``reference`` is then the order's
+    note: Mapped[str] = mapped_column(default="")
+    is_cleared: Mapped[bool] = mapped_column(default=False)
+    receipt_name: Mapped[str] = mapped_column(default="")
+    receipt_digest: Mapped[str | None] = mapped_column(default=None)
+    cancelled_on: Mapped[date | None] = mapped_column(default=None)
+    cancel_reason: Mapped[str] = mapped_column(default="")
+    ending: Mapped[PaymentReversal | None] = mapped_column(EnumType(PaymentReversal), default=None)
+    booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
+
+
+class Payment(Transaction):
+    """Store money received from somebody, under a number that a receipt can quote; never deleted, only cancelled.
+
+    ``cancelled_on`` is the date on which the cancellation was entered. A cheque with ``deposit_from`` awaits a deposit
+    slip from that date on; a cheque without it was deposited by other means.
+    """
+
+    __identity__ = TransactionKind.PAYMENT
+
+    if TYPE_CHECKING:
+        number: Mapped[str]
+        account_id: Mapped[int]
+
+
+class DepositSlip(Transaction):
+    """Store the transfer of cheques in hand to a bank account, whose IBAN is in ``reference``; only ever cancelled.
+
+    Its lines are the payments that refer to it, in id order, including bounced cheques. A cancelled slip keeps its
+    number, count and amount, and has no lines.
+    """
+
+    __identity__ = TransactionKind.DEPOSIT
+    __number_label__ = N_("Deposit slip {number}")
+
+    cheque_count: Mapped[int] = mapped_column(nullable=True)
+
+    if TYPE_CHECKING:
+        number: Mapped[str]
+        account_id: Mapped[int]
+
+
+class Refund(Transaction):
+    """Store that part of a payment was paid back; the payment itself stands."""
+
+    __identity__ = TransactionKind.REFUND
+
+
+class Reversal(Transaction):
+    """Store that all that was left of a payment went back; the payment's ``ending`` says how."""
+
+    __identity__ = TransactionKind.REVERSAL
+
+
+class Reallocation(Transaction):
+    """Store that part of a payment pays something else from a date on. It has no account and its amount is zero."""
+
+    __identity__ = TransactionKind.REALLOCATION
+
+
+class MemoTransaction(Transaction):
+    """Store money that an upgrade found in no account. It counts for its event or grant, but not in the accounts."""
+
+    __identity__ = TransactionKind.MEMO
+
+
+class Split(Record):
+    """Store the part of a transaction that settles a receivable, goes to a category, or comes from another account.
+
+    Exactly one of the three ids is set. The amount has the transaction's sign, so the other account moves by its
+    opposite; ``is_cleared`` is that account's tick. ``event_id`` is set with a category only.
+    """
+
+    __tablename__ = "split"
+
+    transaction_id: Mapped[int] = mapped_column(ForeignKey("payment.id"), index=True)
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    receivable_id: Mapped[int | None] = mapped_column(ForeignKey("due.id"), index=True, default=None)
+    category_id: Mapped[int | None] = mapped_column(ForeignKey("finance_category.id"), index=True, default=None)
+    account_id: Mapped[int | None] = mapped_column(ForeignKey("bank_account.id"), index=True, default=None)
+    event_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), index=True, default=None)
+    is_cleared: Mapped[bool] = mapped_column(default=False)
+
+
+class ConversionNote(Record):
+    """Store what an upgrade changed, for example in the books; ``code`` selects the sentence shown to the user."""
+
+    __tablename__ = "conversion_note"
+
+    code: Mapped[str]
+    subject: Mapped[str] = mapped_column(default="")
+    dated_on: Mapped[date | None] = mapped_column(default=None)
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    is_read: Mapped[bool] = mapped_column(default=False)
+
+
+PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(
+        Receivable,
+        N_("Dues and other amounts owed"),
+        (
+            kept_column(Receivable.called_on, N_("Day")),
+            kept_column(Receivable.reference, N_("Reference")),
+            kept_column(Receivable.description, N_("Text")),
+            kept_column(Receivable.amount, N_("Sum")),
+            kept_column(Receivable.bracket, N_("Bracket")),
+            pseudonym_column(Receivable.counterparty),
+            erased_column(Receivable.reason, N_("Reason")),
+            kept_column(Receivable.cancelled_on, N_("Cancelled on")),
+        ),
+        whose=(Receivable.party_id,),
+        known_by=(Receivable.counterparty,),
+    ),
+    PersonalDataSpec(
+        ReceivableAdjustment,
+        N_("Changes of dues"),
+        (
+            kept_column(ReceivableAdjustment.noted_on, N_("Day")),
+            kept_column(Receivable.reference, N_("Reference")),
+            kept_column(ReceivableAdjustment.amount, N_("Sum")),
+            erased_column(ReceivableAdjustment.reason, N_("Reason")),
+        ),
+        whose=(ReceivableAdjustment.receivable_id,),
+    ),
+    PersonalDataSpec(
+        Invoice,
+        N_("Invoices"),
+        (
+            kept_column(Invoice.issued_on, N_("Day")),
+            kept_column(Invoice.number, N_("Number")),
+            kept_column(Invoice.net, N_("Sum")),
+            erased_column(Invoice.order_reference, N_("Reference")),
+            erased_column(Invoice.reason, N_("Reason")),
+            pseudonym_column(Invoice.particulars),
+        ),
+        whose=(Invoice.party_id,),
+        law=LegalRetention.VOUCHER,
+        dated=Invoice.issued_on,
+    ),
+    PersonalDataSpec(
+        Transaction,
+        N_("Payments"),
+        (
+            kept_column(Transaction.paid_on, N_("Day")),
+            kept_column(Transaction.number, N_("Number")),
+            kept_column(Transaction.amount, N_("Sum")),
+            kept_column(Transaction.method, N_("Means")),
+            kept_column(Transaction.description, N_("Text")),
+            pseudonym_column(Transaction.payer, N_("Payer")),
+            erased_column(Transaction.cheque_number, N_("Cheque")),
+            erased_column(Transaction.bank, N_("Bank")),
+            erased_column(Transaction.reference, N_("Reference")),
+            erased_column(Transaction.ticket, N_("Ticket")),
+            erased_column(Transaction.note, N_("Note")),
+            kept_column(Transaction.cancelled_on, N_("Cancelled on")),
+            erased_column(Transaction.cancel_reason, N_("Reason")),
+            kept_column(Transaction.operation),
+            kept_column(Transaction.receipt_name),
+            kept_column(Transaction.receipt_digest),
+        ),
+        whose=(Transaction.party_id,),
+        known_by=(Transaction.payer,),
+        active_on=Transaction.paid_on,
+        file=Transaction.receipt_digest,
+        dated=Transaction.paid_on,
+    ),
+    *ownerless_tables(N_("Accounts"), Account, FinanceCategory, Budget, Split, ConversionNote),
+)

@@ -1,0 +1,94 @@
+"""Find accounts and categories, and compute the balances of accounts."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+from datetime import date, timedelta
+from decimal import Decimal
+
+from sqlalchemy import ColumnElement, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.text_normalization import normalize
+from secretariat.db.column_types import Cents
+from secretariat.features.association.queries import load_currency
+from secretariat.features.ledger.models import Account, FinanceCategory, Split, Transaction
+from secretariat.features.ledger.queries.allocations import is_booked, select_splits
+from secretariat.features.ledger.rows import AccountRow, FinanceCategoryRow
+from secretariat.features.ledger.rules import LATEST, ZERO, AccountKind, CategoryKey, CategoryKind, PaymentMethod
+
+_KINDS_BY_METHOD = {PaymentMethod.CASH: AccountKind.CASH, PaymentMethod.CARD: AccountKind.ONLINE}
+
+
+def load_category_id(session: Session, key: CategoryKey) -> int:
+    """Load the id of one of the given categories, which cannot be deleted."""
+    return session.execute(select(FinanceCategory.id).where(FinanceCategory.key == key)).scalar_one()
+
+
+def load_default_account_id(session: Session, kind: AccountKind = AccountKind.BANK) -> int:
+    """Load the id of the oldest account of a kind, open ones first; of the bank account if there is no such account."""
+    query = select(Account.id).where(
+        Account.kind.in_((kind, AccountKind.BANK)), Account.currency.in_(("", load_currency(session).code))
+    )
+    return session.execute(query.order_by(Account.kind != kind, Account.is_closed, Account.id).limit(1)).scalar_one()
+
+
+def load_account_id_for(session: Session, method: PaymentMethod) -> int:
+    """Load the id of the account that a means of payment uses when nobody chose one, cheques in hand apart."""
+    return load_default_account_id(session, _KINDS_BY_METHOD.get(method, AccountKind.BANK))
+
+
+def load_account_balances(session: Session, on: date = LATEST, period_end: date | None = None) -> dict[int, Decimal]:
+    """Load each account's balance at the end of a date, by account id.
+
+    For the balances at the start of a period, give its eve as ``on`` and its last date as ``period_end``: an opening
+    balance entered after a lock then shows at both ends of the period.
+    """
+    movements: defaultdict[int, list[tuple[date, Decimal]]] = defaultdict(list)
+    for account_id, day, amount in iter_daily_movements(session):
+        movements[account_id].append((day, amount))
+    balances = {}
+    for account in session.scalars(select(Account)):
+        balances[account.id] = _sum_until(movements[account.id], on)
+        if account.opened_on is not None and (account.opening_counts_from or date.min) <= (period_end or on):
+            included = _sum_until(movements[account.id], account.opened_on - timedelta(days=1))
+            balances[account.id] += account.opening_balance - included
+    return balances
+
+
+def _sum_until(movements: list[tuple[date, Decimal]], on: date) -> Decimal:
+    return sum((amount for day, amount in movements if day <= on), ZERO)
+
+
+def iter_daily_movements(session: Session, *conditions: ColumnElement[bool]) -> Iterator[tuple[int, date, Decimal]]:
+    """Yield ``(account id, date, amount)`` for the accounts' own transactions, then for transfers from the others."""
+    own = select(Transaction.account_id, Transaction.booked_on, func.sum(Transaction.amount, type_=Cents))
+    own = own.where(is_booked(), Transaction.account_id.is_not(None), *conditions)
+    yield from session.execute(own.group_by(Transaction.account_id, Transaction.booked_on)).all()  # type: ignore[misc]
+    other = select_splits(Split.account_id, Transaction.booked_on, func.sum(Split.amount, type_=Cents))
+    other = other.where(is_booked(), Split.account_id.is_not(None), *conditions)
+    for account_id, day, amount in session.execute(other.group_by(Split.account_id, Transaction.booked_on)):
+        yield account_id, day, -amount
+
+
+def load_account_rows(session: Session) -> tuple[AccountRow, ...]:
+    """Load the accounts in the association's currency, by kind and then in order of creation."""
+    balances, kinds = load_account_balances(session), list(AccountKind)
+    accounts = session.scalars(select(Account).where(Account.currency.in_(("", load_currency(session).code))))
+    return tuple(
+        copy_fields(
+            AccountRow, account, name=account.display_name, is_named=bool(account.name), balance=balances[account.id]
+        )
+        for account in sorted(accounts, key=lambda account: (kinds.index(account.kind), account.id))
+    )
+
+
+def load_category_rows(session: Session) -> tuple[FinanceCategoryRow, ...]:
+    """Load the categories, hidden ones included: income first, then by name."""
+    rows = (
+        copy_fields(FinanceCategoryRow, category, name=category.display_name)
+        for category in session.scalars(select(FinanceCategory))
+    )
+    return tuple(sorted(rows, key=lambda row: (row.kind is CategoryKind.EXPENSE, normalize(row.name))))

@@ -1,0 +1,129 @@
+"""Load what each payment pays now: the sum of its own splits and of its refunds, reallocations and reversal."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from datetime import date
+from decimal import Decimal
+from typing import Any, NamedTuple
+
+from sqlalchemy import ColumnElement, Select, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.db.column_types import Cents
+from secretariat.db.statement_cache import alias
+from secretariat.features.association.queries import load_currency
+from secretariat.features.ledger.models import Credit, Payment, Refund, Split, Transaction
+from secretariat.features.ledger.rules import LATEST, PartlyRefundedError
+
+
+class Allocation(NamedTuple):
+    """Hold the part of a payment that goes to one receivable or category; a held cheque's does not count yet."""
+
+    payment_id: int
+    receivable_id: int | None
+    category_id: int | None
+    event_id: int | None
+    amount: Decimal
+    is_held: bool
+    is_credit: bool
+
+
+class PaymentCredit(NamedTuple):
+    """Hold the part of a payment that is kept for its payer, with the payment's date and whole amount."""
+
+    allocation: Allocation
+    paid_on: date
+    payment_amount: Decimal
+
+    @property
+    def amount(self) -> Decimal:
+        return self.allocation.amount
+
+
+def is_booked(on: date = LATEST) -> ColumnElement[bool]:
+    """Build the SQL condition that a transaction counts on a date."""
+    return Transaction.booked_on <= on
+
+
+def is_held() -> ColumnElement[bool]:
+    """Build the SQL condition that a transaction is a cheque kept for later, which does not count yet."""
+    return Transaction.booked_on.is_(None) & Transaction.cancelled_on.is_(None)
+
+
+def original_payment_id() -> ColumnElement[int]:
+    """Build the SQL column for the id of the payment that a transaction follows, or else its own id."""
+    return func.coalesce(Transaction.payment_id, Transaction.id)
+
+
+def is_of_payments(payment_ids: Collection[int] | Select[Any]) -> ColumnElement[bool]:
+    """Build the SQL condition that a transaction is one of these payments, or follows one."""
+    return Transaction.id.in_(payment_ids) | Transaction.payment_id.in_(payment_ids)
+
+
+def select_splits(*columns: Any) -> Select[Any]:
+    """Build a SELECT over the splits, each joined with its transaction."""
+    return select(*columns).select_from(Split).join(Transaction, Transaction.id == Split.transaction_id)
+
+
+def load_allocations(session: Session, *conditions: ColumnElement[bool]) -> list[Allocation]:
+    """Load the non-zero allocations, held cheques included, oldest first.
+
+    ``conditions`` filter splits and transactions, and must keep or drop a payment together with what follows it.
+    """
+    total, credit = func.sum(Split.amount, type_=Cents), alias(Credit, "credit")
+    targets = (original_payment_id(), Split.receivable_id, Split.category_id, Split.event_id)
+    query = (
+        select_splits(*targets, total, func.count(Transaction.booked_on) == 0, func.count(credit.id) > 0)
+        .outerjoin(credit, credit.id == Split.receivable_id)
+        .where(is_booked() | is_held(), Split.account_id.is_(None), *conditions)
+        .group_by(*targets)
+        .having(total != 0)
+        .order_by(func.min(Split.id))
+    )
+    return [Allocation(*row) for row in session.execute(query)]
+
+
+def load_credits(session: Session, party_ids: Collection[int] | None = None) -> dict[int, list[PaymentCredit]]:
+    """Load the money received and kept for its payers, by party id, oldest first. Unknown payers are under 0."""
+    payment, total = alias(Transaction, "original"), func.sum(Split.amount, type_=Cents)
+    columns = (payment.party_id, payment.id, Credit.id, payment.paid_on, payment.amount)
+    query = (
+        select_splits(*columns, total)
+        .join(Credit, Credit.id == Split.receivable_id)
+        .join(payment, payment.id == Credit.payment_id)
+        # SQLite answers a range from the index, whereas IS NOT NULL reads every receivable.
+        .where(is_booked(), Credit.payment_id > 0)
+        .group_by(*columns)
+        .having(total > 0)
+        .order_by(payment.paid_on, payment.id)
+    )
+    if party_ids is not None:
+        query = query.where(payment.party_id.in_(party_ids))
+    by_party: dict[int, list[PaymentCredit]] = {}
+    for party_id, payment_id, credit_id, paid_on, payment_amount, amount in session.execute(query):
+        allocation = Allocation(payment_id, credit_id, None, None, amount, is_held=False, is_credit=True)
+        by_party.setdefault(party_id or 0, []).append(PaymentCredit(allocation, paid_on, payment_amount))
+    return by_party
+
+
+def load_held_amounts(session: Session, *conditions: ColumnElement[bool]) -> dict[int, Decimal]:
+    """Load the amounts that held cheques will pay, by receivable id; ``conditions`` filter splits and transactions."""
+    query = select_splits(Split.receivable_id, func.sum(Split.amount, type_=Cents))
+    query = query.where(is_held(), Split.receivable_id.is_not(None), *conditions).group_by(Split.receivable_id)
+    return dict(session.execute(query).all())
+
+
+def check_not_refunded(session: Session, payment_ids: Collection[int]) -> None:
+    """Raise ``PartlyRefundedError`` if one of the payments has a refund."""
+    payment = alias(Payment, "refunded")
+    query = select(Refund.amount, Refund.paid_on, payment.number).join(payment, payment.id == Refund.payment_id)
+    if (refund := session.execute(query.where(payment.id.in_(payment_ids)).limit(1)).first()) is not None:
+        raise PartlyRefundedError(
+            N_("{amount} of payment {number} was refunded on {date}. Remove that refund first."),
+            amount=format_money(-refund.amount, load_currency(session)),
+            number=refund.number,
+            date=format_short_date(refund.paid_on),
+        )

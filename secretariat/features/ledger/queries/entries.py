@@ -1,0 +1,194 @@
+"""Load the book's history in a constant number of SQL statements, and derive its entries."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import ColumnElement, and_, case, func, or_, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.gc_control import pause_gc
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.association.queries import (
+    load_association,
+    load_currency,
+    load_member_kind,
+    load_year_starting_in,
+)
+from secretariat.features.ledger.models import Invoice, Receivable, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.queries.allocations import select_splits
+from secretariat.features.ledger.rules import (
+    LATEST,
+    ZERO,
+    AccountingBasis,
+    AdjustmentKind,
+    BookFigure,
+    CategoryKey,
+    ReceivableKind,
+    TransactionKind,
+)
+from secretariat.features.ledger.rules.entries import (
+    FIGURE_TARGETS,
+    AmountChange,
+    BookedSplit,
+    BookEntry,
+    EntrySettings,
+    InvoiceIssue,
+    ReceivableHistory,
+    TargetKind,
+    build_entries,
+)
+
+
+def load_accounting_basis(session: Session) -> AccountingBasis:
+    """Load the basis that the association chose; by default cash for persons and accrual otherwise."""
+    if (chosen := load_association(session).accounting_basis) in tuple(AccountingBasis):
+        return AccountingBasis(chosen or "")
+    return AccountingBasis.CASH if load_member_kind(session) is MemberKind.PERSONS else AccountingBasis.ACCRUAL
+
+
+@pause_gc()
+def load_entries(
+    session: Session,
+    basis: AccountingBasis,
+    last_on: date = LATEST,
+    *,
+    first_on: date = date.min,
+    category_ids: Collection[int] | None = None,
+) -> list[BookEntry]:
+    """Derive the entries between two dates inclusive, oldest first.
+
+    Opening balances make no entry: ``load_account_balances`` includes them. With ``category_ids`` it is quicker, but
+    only the postings to those categories are complete.
+    """
+    bad_debts_id, of_receivables, of_splits = load_category_id(session, CategoryKey.BAD_DEBTS), [], []
+    if first_on > date.min:
+        of_receivables.append(_is_active_between(first_on, last_on))
+        of_splits.append(Transaction.booked_on >= first_on)
+    if category_ids is not None and bad_debts_id not in category_ids:
+        of_receivables.append(Receivable.finance_category_id.in_(category_ids))
+        of_splits.append(Split.category_id.in_(category_ids))
+    if of_receivables:  # a receivable needs all its splits, even the earlier ones
+        settles = Split.receivable_id.in_(select(Receivable.id).where(*of_receivables))
+        of_splits = [settles | and_(Split.receivable_id.is_(None), *of_splits)]
+    receivables = _load_receivables(session, *of_receivables)
+    entries = _derive_entries(session, basis, receivables, _load_splits(session, last_on, *of_splits), bad_debts_id)
+    return [entry for entry in entries if first_on <= entry.on <= last_on]
+
+
+def load_money_held(session: Session, on: date) -> Decimal:
+    """Load the credits and advance dues on a date: money that came in, but is no income yet even on the cash basis."""
+    is_concerned = (Receivable.kind == ReceivableKind.CREDIT) | (
+        func.coalesce(Receivable.earned_on, Receivable.starts_on) > on
+    )
+    is_paid = Receivable.id.in_(select_splits(Split.receivable_id).where(Transaction.booked_on <= on))
+    receivables = _load_receivables(session, is_concerned, is_paid)
+    splits = _load_splits(session, on, Split.receivable_id.in_(select(Receivable.id).where(is_concerned)))
+    bad_debts_id = load_category_id(session, CategoryKey.BAD_DEBTS)
+    entries = _derive_entries(session, AccountingBasis.CASH, receivables, splits, bad_debts_id)
+    kinds = (*FIGURE_TARGETS[BookFigure.CREDITS], TargetKind.ADVANCE_DUES)
+    return ZERO - sum(entry.sum_postings(*kinds) for entry in entries if entry.on <= on)
+
+
+def _derive_entries(
+    session: Session,
+    basis: AccountingBasis,
+    receivables: dict[int, ReceivableHistory],
+    splits: list[BookedSplit],
+    bad_debts_id: int,
+) -> list[BookEntry]:
+    for split in splits:
+        if split.receivable_id is not None:
+            receivables[split.receivable_id].splits.append(split)
+    first_month = load_year_starting_in(session, 2000).starts_on.month  # the same in every year
+    settings = EntrySettings(basis, load_currency(session), first_month, bad_debts_id)
+    return build_entries(receivables, splits, settings)
+
+
+def _is_active_between(first_on: date, last_on: date) -> ColumnElement[bool]:
+    """Build the SQL condition that something happens to a receivable between two dates."""
+    days = (Receivable.called_on, Receivable.starts_on, Receivable.earned_on, Receivable.cancelled_on)
+    sources = (
+        select_splits(Split.receivable_id).where(Transaction.booked_on.between(first_on, last_on)),
+        select(ReceivableAdjustment.receivable_id).where(ReceivableAdjustment.noted_on.between(first_on, last_on)),
+        select(Invoice.receivable_id).where(Invoice.issued_on.between(first_on, last_on)),
+    )
+    return or_(
+        *(day.between(first_on, last_on) for day in days),
+        *(Receivable.id.in_(source.correlate(None)) for source in sources),
+    )
+
+
+def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dict[int, ReceivableHistory]:
+    own, payment = Receivable.__table__.c, Transaction.__table__.c
+    query = (
+        select(
+            own.id,
+            own.kind,
+            own.reference,
+            func.coalesce(own.booked_to, own.party_id, payment.booked_to, payment.party_id),
+            own.counterparty,
+            own.description,
+            own.finance_category_id,
+            own.event_id,
+            own.grant_id,
+            own.amount,
+            own.called_on,
+            func.coalesce(own.earned_on, own.starts_on),
+            own.cancelled_on,
+            own.is_withdrawn,
+            own.is_accrued,
+            own.former_rules_until,
+            own.allows_advance,
+        )
+        .outerjoin_from(Receivable.__table__, Transaction.__table__, payment.id == own.payment_id)
+        .where(*conditions)
+        .order_by(own.id)
+    )
+    rows: Sequence[Any] = session.execute(query).all()
+    receivables = {row[0]: ReceivableHistory(*row) for row in rows}
+    line = ReceivableAdjustment.__table__.c
+    changes = select(*line).join(Receivable, Receivable.id == line.receivable_id).where(*conditions)
+    for row in session.execute(changes.order_by(line.noted_on, line.id)):
+        is_waiver = row.kind is AdjustmentKind.REDUCTION and not row.is_automatic and row.former_headcount is None
+        change = AmountChange(row.noted_on, row.amount, row.kind is AdjustmentKind.VAT, is_waiver)
+        receivables[row.receivable_id].changes.append(change)
+    invoices = select(
+        Invoice.receivable_id, Invoice.issued_on, Invoice.number, Invoice.net, Invoice.tax, Invoice.cancels_id
+    )
+    invoices = invoices.join(Receivable, Receivable.id == Invoice.receivable_id).where(*conditions)
+    for receivable_id, on, number, net, tax, cancels_id in session.execute(invoices.order_by(Invoice.id)):
+        receivables[receivable_id].invoices.append(InvoiceIssue(on, number, None if cancels_id else tax, net + tax))
+    return receivables
+
+
+def _load_splits(session: Session, last_on: date, *conditions: ColumnElement[bool]) -> list[BookedSplit]:
+    original_table = Transaction.__table__.alias("original")
+    split, own, original = Split.__table__.c, Transaction.__table__.c, original_table.c
+    query = (
+        select(
+            own.booked_on,
+            own.id,
+            own.kind,
+            own.account_id,
+            func.coalesce(own.number, original.number),
+            func.coalesce(original.booked_to, original.party_id, own.booked_to, own.party_id),
+            case((own.payer != "", own.payer), else_=func.coalesce(original.payer, "")),
+            own.description,
+            split.id,
+            split.amount,
+            split.receivable_id,
+            split.category_id,
+            split.account_id,
+            split.event_id,
+        )
+        .join_from(Split.__table__, Transaction.__table__, own.id == split.transaction_id)
+        .outerjoin(original_table, original.id == own.payment_id)
+        .where(own.booked_on <= last_on, own.kind != TransactionKind.MEMO, *conditions)
+        .order_by(own.booked_on, own.id, split.id)
+    )
+    return list(map(BookedSplit._make, session.execute(query).all()))

@@ -1,0 +1,134 @@
+"""Add up the entries of a financial year for the report that the assembly votes on."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.features.association.queries import load_currency, load_year_starting_in
+from secretariat.features.ledger.models import Budget, Receivable, Transaction
+from secretariat.features.ledger.queries.accounts import load_account_balances, load_account_rows, load_category_rows
+from secretariat.features.ledger.queries.entries import load_accounting_basis, load_entries
+from secretariat.features.ledger.queries.receivables import load_unsettled_rows
+from secretariat.features.ledger.rows import FinanceCategoryRow
+from secretariat.features.ledger.rows.financial_report import AccountFigures, CategoryFigures, FinancialReport
+from secretariat.features.ledger.rules import ZERO, AccountingBasis, AccountKind, BookFigure, CategoryKind
+from secretariat.features.ledger.rules.entries import FIGURE_TARGETS, BookEntry, PostingTarget, TargetKind
+from secretariat.features.ledger.rules.periods import AccountingPeriod, list_years_since
+
+_POSSIBLE_YEARS = range(1901, 2200)
+
+
+def load_financial_year(session: Session, year: int) -> AccountingPeriod:
+    """Load the dates of the association's year that starts in ``year``. Raises ``UserError`` for an absurd year."""
+    if year not in _POSSIBLE_YEARS:
+        raise UserError(N_("Enter the year in four digits, for example 2026."))
+    period = load_year_starting_in(session, year)
+    return AccountingPeriod(period.starts_on, period.ends_on)
+
+
+def load_book_years(session: Session, today: date) -> list[AccountingPeriod]:
+    """Load the financial years from the current one back to the first that has a transaction or a receivable."""
+    this_year = load_financial_year(session, today.year)
+    if today < this_year.first_on:
+        this_year = load_financial_year(session, today.year - 1)
+    first_days = (session.scalar(select(func.min(day))) for day in (Transaction.booked_on, Receivable.called_on))
+    return list_years_since(min(filter(None, first_days), default=today), this_year)
+
+
+def load_financial_report(
+    session: Session, year: int, today: date, basis: AccountingBasis | None = None
+) -> FinancialReport:
+    """Load the report of the year that starts in ``year``, by default on the association's basis."""
+    basis, period = basis or load_accounting_basis(session), load_financial_year(session, year)
+    previous_period = AccountingPeriod(period.first_on.replace(year=year - 1), period.day_before)
+    if period.contains(today):
+        period = period._replace(last_on=today)
+    entries = load_entries(session, basis, period.last_on)
+    current, previous = _sum_by_target(entries, period), _sum_by_target(entries, previous_period)
+    ever = _sum_by_target(entries, AccountingPeriod(date.min, period.last_on))
+    earlier = _sum_by_target(entries, AccountingPeriod(date.min, period.day_before))
+    budgets = {
+        (budget.category_id, budget.year): budget.amount
+        for budget in session.scalars(select(Budget).where(Budget.year.in_((year, year + 1))))
+    }
+    unsettled = [row.balance for row in load_unsettled_rows(session, period.last_on)]
+
+    return FinancialReport(
+        period=period,
+        previous_period=previous_period,
+        basis=basis,
+        currency=load_currency(session).code,
+        categories=tuple(
+            CategoryFigures(
+                id=row.id,
+                name=row.name,
+                key=row.key,
+                kind=row.kind,
+                is_hidden=row.is_hidden,
+                amount=_get_category_total(current, row),
+                previous=_get_category_total(previous, row),
+                budget=budgets.get((row.id, year)),
+                next_budget=budgets.get((row.id, year + 1)),
+            )
+            for row in load_category_rows(session)
+        ),
+        accounts=_load_account_figures(session, period, current),
+        owed=sum((balance for balance in unsettled if balance > 0), ZERO),
+        to_pay=sum((-balance for balance in unsettled if balance < 0), ZERO),
+        credits=_sum_held(ever, BookFigure.CREDITS),
+        vat=_sum_held(ever, BookFigure.VAT),
+        deferred=_sum_held(ever, BookFigure.DEFERRED),
+        advance_dues=_sum_held(ever, BookFigure.ADVANCE_DUES),
+        opening_credits=_sum_held(earlier, BookFigure.CREDITS),
+        opening_advance_dues=_sum_held(earlier, BookFigure.ADVANCE_DUES),
+    )
+
+
+def load_category_totals(session: Session, period: AccountingPeriod) -> dict[FinanceCategoryRow, Decimal]:
+    """Load the report's non-zero income and expenses of any period, on the association's basis."""
+    entries = load_entries(session, load_accounting_basis(session), period.last_on, first_on=period.first_on)
+    totals = _sum_by_target(entries, period)
+    return {row: amount for row in load_category_rows(session) if (amount := _get_category_total(totals, row))}
+
+
+def _sum_by_target(entries: Iterable[BookEntry], period: AccountingPeriod) -> dict[PostingTarget, Decimal]:
+    totals: defaultdict[PostingTarget, Decimal] = defaultdict(lambda: ZERO)
+    first_on, last_on = period
+    for entry in entries:
+        if first_on <= entry.on <= last_on:
+            for posting in entry.postings:
+                totals[posting.target] += posting.amount
+    return totals
+
+
+def _sum_held(totals: Mapping[PostingTarget, Decimal], figure: BookFigure) -> Decimal:
+    return ZERO - sum(amount for target, amount in totals.items() if target.kind in FIGURE_TARGETS[figure])
+
+
+def _get_category_total(totals: Mapping[PostingTarget, Decimal], category: FinanceCategoryRow) -> Decimal:
+    debit = totals.get(PostingTarget(TargetKind.CATEGORY, category.id), ZERO)
+    return debit if category.kind is CategoryKind.EXPENSE else ZERO - debit
+
+
+def _load_account_figures(
+    session: Session, period: AccountingPeriod, movements: Mapping[PostingTarget, Decimal]
+) -> tuple[AccountFigures, ...]:
+    """Load the accounts worth showing: cheques in hand only if there are some, an unnamed account only if used."""
+    openings = load_account_balances(session, period.day_before, period.last_on)
+    closings = load_account_balances(session, period.last_on)
+    return tuple(
+        AccountFigures(id=row.id, name=row.name, opening=openings[row.id], closing=closings[row.id])
+        for row in load_account_rows(session)
+        if openings[row.id]
+        or closings[row.id]
+        or (row.kind is not AccountKind.CHEQUES and PostingTarget(TargetKind.ACCOUNT, row.id) in movements)
+        or (row.kind is not AccountKind.CHEQUES and row.is_named and not row.is_closed)
+    )

@@ -1,0 +1,72 @@
+"""Load the invoices and credit notes, as they were issued."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.db.statement_cache import alias
+from secretariat.features.ledger.models import Invoice, Receivable
+from secretariat.features.ledger.rows.invoices import InvoiceRow
+from secretariat.features.ledger.rules import ReceivableKind
+
+
+def is_credited() -> ColumnElement[bool]:
+    """Build the SQL condition that an invoice is cancelled by a credit note."""
+    return exists().where(alias(Invoice, "later").cancels_id == Invoice.id)
+
+
+def build_due_date(on: date) -> ColumnElement[date]:
+    """Build the SQL for a receivable's due date as of a date: that of its invoice in force, if later.
+
+    Dues keep their own, on which the right to vote may depend.
+    """
+    note = alias(Invoice, "later")
+    invoiced = select(func.max(Invoice.due_on)).where(
+        Invoice.receivable_id == Receivable.id,
+        Receivable.kind != ReceivableKind.DUE,
+        Invoice.cancels_id.is_(None),
+        Invoice.issued_on <= on,
+        Invoice.due_on > Receivable.due_on,
+        ~exists().where(note.cancels_id == Invoice.id, note.issued_on <= on),
+    )
+    return func.coalesce(invoiced.scalar_subquery(), Receivable.due_on)
+
+
+def load_invoice_rows(
+    session: Session, ids: Collection[int] | None = None, *, receivable_ids: Collection[int] | None = None
+) -> tuple[InvoiceRow, ...]:
+    """Load invoices and credit notes in order of issue, optionally filtered by id or by receivable."""
+    earlier, later = alias(Invoice, "earlier"), alias(Invoice, "later")
+    filters = ((Invoice.id, ids), (Invoice.receivable_id, receivable_ids))
+    query = (
+        select(Invoice, earlier.number, earlier.issued_on, later.number)
+        .outerjoin(earlier, earlier.id == Invoice.cancels_id)
+        .outerjoin(later, later.cancels_id == Invoice.id)
+        .where(*(column.in_(values) for column, values in filters if values is not None))
+        .order_by(Invoice.id)
+    )
+    return tuple(
+        copy_fields(
+            InvoiceRow,
+            invoice,
+            name=invoice.particulars["name"],
+            parties=tuple(map(tuple, invoice.particulars["parties"])),
+            lines=tuple((text, Decimal(amount)) for text, amount in invoice.particulars["lines"]),
+            cancels=cancels or "",
+            cancelled_issue_on=day,
+            cancelled_by=credited or "",
+            traders=tuple(invoice.particulars.get("traders", ())),
+            received=_parse_received(invoice.particulars.get("received")),
+        )
+        for invoice, cancels, day, credited in session.execute(query)
+    )
+
+
+def _parse_received(stored: Sequence[str] | None) -> tuple[Decimal, date | None] | None:
+    return (Decimal(stored[0]), date.fromisoformat(stored[1]) if stored[1] else None) if stored else None

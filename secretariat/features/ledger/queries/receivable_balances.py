@@ -1,0 +1,72 @@
+"""Build the SQL for the amounts owed and paid on receivables as of a date, on which all balance queries rest.
+
+Later events (a bounced cheque, a reduction, a cancellation) do not change the result for that date.
+"""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import ColumnElement, Select, case, func, select, type_coerce
+from sqlalchemy.orm import Session
+
+from secretariat.db.column_types import Cents
+from secretariat.features.ledger.models import Receivable, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.queries.allocations import is_booked, select_splits
+from secretariat.features.ledger.rules import LATEST
+
+
+class BalanceSql:
+    """Provide SQL columns for the ``amount`` and the total ``paid``, as of a date, of the receivables of one class.
+
+    ``amount`` ignores a cancellation, whereas ``balance`` counts a cancelled receivable as zero.
+    """
+
+    def __init__(self, kind: type[Receivable], on: date = LATEST, *conditions: ColumnElement[bool]) -> None:
+        # A cheque that has bounced by then no longer gives the date of the last payment.
+        stands = (Split.amount > 0) & (Transaction.cancelled_on.is_(None) | (Transaction.cancelled_on > on))
+        received = select_splits(
+            Split.receivable_id,
+            func.sum(Split.amount, type_=Cents).label("paid"),
+            func.max(case((stands, Transaction.booked_on))).label("last_paid_on"),
+        ).where(is_booked(on))
+        changed = select(
+            ReceivableAdjustment.receivable_id, func.sum(ReceivableAdjustment.amount, type_=Cents).label("by")
+        ).where(ReceivableAdjustment.noted_on <= on)
+        if conditions:
+            ids = select(kind.id).where(*conditions)
+            received = received.where(Split.receivable_id.in_(ids))
+            changed = changed.where(ReceivableAdjustment.receivable_id.in_(ids))
+        self._received = received.group_by(Split.receivable_id).subquery()
+        self._changed = changed.group_by(ReceivableAdjustment.receivable_id).subquery()
+        self._kind, self._on, self._conditions = kind, on, conditions
+        self.is_changed = self._changed.c.receivable_id.is_not(None)
+        self.amount = type_coerce(kind.amount + func.coalesce(self._changed.c.by, 0, type_=Cents), Cents)
+        self.paid = func.coalesce(self._received.c.paid, 0, type_=Cents)
+
+    @property
+    def last_paid_on(self) -> ColumnElement[date]:
+        return case((self.paid > 0, self._received.c.last_paid_on))
+
+    @property
+    def balance(self) -> ColumnElement[Decimal]:
+        return type_coerce(case((self._kind.cancelled_on <= self._on, 0), else_=self.amount) - self.paid, Cents)
+
+    def select(self, *columns: Any) -> Select[Any]:
+        """Build a SELECT over the matching receivables; columns may come from them or from this object."""
+        return (
+            select(*columns)
+            .select_from(self._kind)
+            .outerjoin(self._received, self._received.c.receivable_id == self._kind.id)
+            .outerjoin(self._changed, self._changed.c.receivable_id == self._kind.id)
+            .where(*self._conditions)
+        )
+
+
+def load_amount_and_paid(session: Session, receivable_id: int) -> tuple[Decimal, Decimal]:
+    """Load a receivable's current amount and the total paid on it."""
+    balances = BalanceSql(Receivable, LATEST, Receivable.id == receivable_id)
+    amount, paid = session.execute(balances.select(balances.amount, balances.paid)).one()
+    return amount, paid

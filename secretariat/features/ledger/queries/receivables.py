@@ -1,0 +1,80 @@
+"""Load receivables of any kind with their balances."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from sqlalchemy import ColumnElement
+from sqlalchemy.orm import Session
+
+from secretariat.core.locale_formatting import format_year_containing
+from secretariat.features.association.queries import load_year_starting_in
+from secretariat.features.ledger.models import Receivable
+from secretariat.features.ledger.queries.accounts import load_category_rows
+from secretariat.features.ledger.queries.invoices import build_due_date
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow
+from secretariat.features.ledger.rules import LATEST, CategoryKind, ReceivableKind
+from secretariat.features.members.models import Party
+
+
+def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[ReceivableRow, ...]:
+    """Load the receivables that match a filter, earliest due date first."""
+    on = chosen.on or LATEST
+    balances = BalanceSql(Receivable, on, *_build_conditions(chosen))
+    due_date = build_due_date(on).label("pay_by")
+    query = (
+        balances.select(Receivable, Party.name, balances.amount, balances.paid, due_date)
+        .outerjoin(Party, Party.id == Receivable.party_id)
+        .where(Receivable.called_on <= on, Receivable.kind.not_in((ReceivableKind.CREDIT, ReceivableKind.VAT)))
+        .order_by(due_date, Receivable.id)
+    )
+    if chosen.is_open:
+        query = query.where(balances.balance != 0)
+    if chosen.side is CategoryKind.INCOME:
+        query = query.where(balances.balance > 0, balances.amount > 0)
+    elif chosen.side is CategoryKind.EXPENSE:
+        query = query.where(balances.balance < 0, balances.amount < 0)
+    month = load_year_starting_in(session, 2000).starts_on.month  # the same in every year
+    categories = {category.id: category.name for category in load_category_rows(session)}
+    return tuple(
+        ReceivableRow(
+            id=receivable.id,
+            version=receivable.version,
+            kind=receivable.kind,
+            reference=receivable.reference,
+            description=receivable.description,
+            party_id=receivable.party_id,
+            name=name or receivable.counterparty,
+            category_id=receivable.finance_category_id,
+            category=categories.get(receivable.finance_category_id, ""),
+            event_id=receivable.event_id,
+            grant_id=receivable.grant_id,
+            called_on=receivable.called_on,
+            due_on=due_on,
+            is_cancelled=receivable.cancelled_on is not None and receivable.cancelled_on <= on,
+            amount=amount,
+            paid=paid,
+            year=format_year_containing(receivable.starts_on, month) if receivable.kind is ReceivableKind.DUE else "",
+        )
+        for receivable, name, amount, paid, due_on in session.execute(query)
+    )
+
+
+def load_unsettled_rows(session: Session, on: date) -> list[ReceivableRow]:
+    """Load what others still owe on a date (positive balances) and the bills still to pay, but no overpayment."""
+    rows = load_receivable_rows(session, ReceivableFilter(on=on))
+    return [row for row in rows if row.balance * row.amount > 0]
+
+
+def _build_conditions(chosen: ReceivableFilter) -> list[ColumnElement[bool]]:
+    equal = (
+        (Receivable.party_id, chosen.party_id),
+        (Receivable.event_id, chosen.event_id),
+        (Receivable.grant_id, chosen.grant_id),
+    )
+    among = ((Receivable.kind, chosen.kinds), (Receivable.id, chosen.ids))
+    return [
+        *(column == value for column, value in equal if value is not None),
+        *(column.in_(values) for column, values in among if values is not None),
+    ]

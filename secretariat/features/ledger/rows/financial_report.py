@@ -1,0 +1,82 @@
+"""Define the figures of the financial report."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from decimal import Decimal
+
+from secretariat.features.ledger.rules import ZERO, AccountingBasis, CategoryKey, CategoryKind
+from secretariat.features.ledger.rules.periods import AccountingPeriod
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CategoryFigures:
+    """Hold a category's total for the year and the one before, and its budgets. Expenses are positive too."""
+
+    id: int
+    name: str
+    key: CategoryKey | None
+    kind: CategoryKind
+    is_hidden: bool
+    amount: Decimal
+    previous: Decimal
+    budget: Decimal | None
+    next_budget: Decimal | None
+
+    @property
+    def is_used(self) -> bool:
+        return any((self.amount, self.previous, self.budget, self.next_budget))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AccountFigures:
+    id: int
+    name: str
+    opening: Decimal
+    closing: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FinancialReport:
+    """Hold the report of one financial year; ``period`` stops today while the year runs.
+
+    The amounts are those of the period's last day: what others owe, the bills and claims to pay, the credits and the
+    VAT held, the dues paid before their season, and the other income that belongs to a later period (``deferred``).
+    The two opening amounts are those of the day before the period.
+    """
+
+    period: AccountingPeriod
+    previous_period: AccountingPeriod
+    basis: AccountingBasis
+    currency: str
+    categories: tuple[CategoryFigures, ...]
+    accounts: tuple[AccountFigures, ...]
+    owed: Decimal
+    to_pay: Decimal
+    credits: Decimal
+    vat: Decimal
+    advance_dues: Decimal
+    deferred: Decimal
+    opening_credits: Decimal
+    opening_advance_dues: Decimal
+
+    @property
+    def year(self) -> int:
+        return self.period.first_on.year
+
+    @property
+    def income(self) -> Decimal:
+        return sum((row.amount for row in self.categories if row.kind is CategoryKind.INCOME), ZERO)
+
+    @property
+    def expenses(self) -> Decimal:
+        return sum((row.amount for row in self.categories if row.kind is CategoryKind.EXPENSE), ZERO)
+
+    @property
+    def result(self) -> Decimal:
+        return self.income - self.expenses
+
+    def format_year(self, offset: int = 0) -> str:
+        """Name the report's year, or one ``offset`` years later: « 2026 » or « 2026-2027 »."""
+        year = self.year + offset
+        return str(year) if self.period.first_on.month == 1 else f"{year}-{year + 1}"

@@ -1,0 +1,51 @@
+"""Define the tax regimes of invoices (COT-5)."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from secretariat.core.i18n import N_, TextChoices
+from secretariat.features.association.rules import Territory
+from secretariat.features.ledger.rules import ZERO
+
+
+class Taxation(TextChoices):
+    """Tax regime of an invoice, chosen by the association and its accountant; the label is printed on the invoice."""
+
+    OUTSIDE = "outside", N_("Outside the scope of VAT")
+    EXEMPT_SERVICES = "261-7", N_("Exempt from VAT, art. 261-7-1° of the CGI")
+    EXEMPT_DEFENCE = "261-4", N_("Exempt from VAT, art. 261-4-9° of the CGI")
+    EXEMPT_TRAINING = "261-4-4", N_("Exempt from VAT, art. 261-4-4° a of the CGI")
+    FRANCHISE = "293b", N_("VAT not applicable, art. 293 B of the CGI")
+    VAT = "vat-20", N_("VAT at 20 %")
+    VAT_OVERSEAS = "vat-8.5", N_("VAT at 8.5 %")
+    NO_TGC = "no-tgc", N_("TGC not applicable")
+    TGC_SERVICES = "tgc-6", N_("TGC at 6 %")
+    TGC = "tgc-11", N_("TGC at 11 %")
+
+    @property
+    def rate(self) -> Decimal:
+        """Return the tax rate as a percentage; 0 if no tax is charged."""
+        return Decimal(self.partition("-")[2]) if self.startswith(("vat-", "tgc-")) else ZERO
+
+    @property
+    def is_vat(self) -> bool:
+        """Return whether VAT is charged, in which case the invoice embeds Factur-X data."""
+        return self.startswith("vat-")
+
+    @property
+    def e_invoicing_notice(self) -> str:
+        """Return the untranslated message on whether and when electronic invoicing applies (EINV-2)."""
+        if self.territory is Territory.CALEDONIE:
+            return N_("Electronic invoicing does not concern an association of New Caledonia.")
+        if self.is_vat or self is Taxation.FRANCHISE:
+            return N_(
+                "Electronic invoicing concerns the association: through an approved platform, it must be able to "
+                "receive invoices from 1 September 2026, and send its own from 1 September 2027, which this "
+                "program does not do."
+            )
+        return N_("Electronic invoicing does not concern what is outside VAT or exempt: this invoice is enough.")
+
+    @property
+    def territory(self) -> Territory:
+        return Territory.CALEDONIE if "tgc" in self else Territory.METROPOLE

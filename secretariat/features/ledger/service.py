@@ -1,0 +1,489 @@
+"""Manage accounts, categories, transactions, and the receivables that no other feature owns."""
+
+from __future__ import annotations
+
+import mimetypes
+from collections.abc import Collection, Iterable, Mapping
+from datetime import date
+from decimal import Decimal
+from itertools import count
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.money import check_amount
+from secretariat.core.text_normalization import name_key
+from secretariat.db.attachments import load_attachment_content, store_attachment
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.db.version_conflicts import check_value_unchanged
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.queries import (
+    load_association,
+    load_association_detail,
+    load_currency,
+    load_first_unlocked_date,
+    load_logo,
+    load_today,
+    load_year_starting_in,
+)
+from secretariat.features.ledger.bank_matches import release_lines
+from secretariat.features.ledger.commands import (
+    ReceiptFile,
+    SaveAccount,
+    SaveFinanceCategory,
+    SaveReceivable,
+    SaveTransaction,
+)
+from secretariat.features.ledger.conversion_notes import load_conversion_notes
+from secretariat.features.ledger.models import (
+    Account,
+    Budget,
+    ConversionNote,
+    FinanceCategory,
+    Payment,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+)
+from secretariat.features.ledger.mutations import (
+    add_account,
+    add_receivable,
+    delete_transaction,
+    replace_splits,
+    reverse_payment,
+    save_payment,
+    take_payment_number,
+)
+from secretariat.features.ledger.queries.accounts import load_account_id_for, load_account_rows, load_category_rows
+from secretariat.features.ledger.queries.financial_report import load_book_years, load_financial_report
+from secretariat.features.ledger.queries.invoices import load_invoice_rows
+from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.queries.receivables import load_receivable_rows
+from secretariat.features.ledger.queries.transactions import count_unbalanced_transactions, load_transaction_rows
+from secretariat.features.ledger.rows.financial_report import FinancialReport
+from secretariat.features.ledger.rules import (
+    EDITABLE_KINDS,
+    STATEMENT_ACCOUNT_KINDS,
+    ZERO,
+    AccountingBasis,
+    AccountKind,
+    AdjustmentKind,
+    CategoryKind,
+    PaymentMethod,
+    ReceivableKind,
+)
+
+if TYPE_CHECKING:
+    from secretariat.pdf.atomic_file_output import Target
+
+UNDO_PAYMENT = "finance.cancel_payment"
+_RETENTION_YEARS = 10  # accounts are kept that long, so an earlier date is a typo
+_SUNDRY_NUMBERS = {CategoryKind.INCOME: 758000, CategoryKind.EXPENSE: 658000}
+_REQUIRED_KINDS = (AccountKind.BANK, AccountKind.CASH, AccountKind.CHEQUES)
+
+
+class NotEditableError(UserError):
+    """Raised when a record of the book must be changed elsewhere, or cannot be changed any more."""
+
+
+class LedgerService(BaseService):
+    """Read and change the book; each public method is one action or one query."""
+
+    accounts = query_method(load_account_rows)
+    categories = query_method(load_category_rows)
+    transactions = query_method(load_transaction_rows)
+    receivables = query_method(load_receivable_rows)
+    count_unbalanced = query_method(count_unbalanced_transactions)
+    conversion_notes = query_method(load_conversion_notes)
+
+    def save_account(self, command: SaveAccount) -> int:
+        """Add or update an account and return its id. Raises ``ValidationError``."""
+        with self._store.write(N_("Account saved: {name}"), name=command.name) as unit:
+            return _save_account(unit, command)
+
+    def save_accounts(self, commands: Iterable[SaveAccount]) -> None:
+        """Save the opening balances of several accounts as one action. Raises ``ValidationError``."""
+        with self._store.write(N_("Opening balances saved")) as unit:
+            for command in commands:
+                _save_account(unit, command)
+
+    def delete_account(self, account_id: int) -> None:
+        """Delete an account that was never used. Raises ``UserError``."""
+        with self._store.write("") as unit:
+            account = unit.get(Account, account_id)
+            unit.label(N_("Account deleted: {name}"), name=account.display_name)
+            _check_kind_remains(account, unit.session.scalars(select(Account)).all(), "name")
+            unit.delete(account, while_used=NotEditableError(N_("This account has transactions. Close it instead.")))
+
+    def save_category(self, command: SaveFinanceCategory) -> int:
+        """Add or update a category and return its id. Raises ``ValidationError``."""
+        with self._store.write(N_("Category saved: {name}"), name=command.name) as unit:
+            others = select(FinanceCategory).where(FinanceCategory.kind == command.kind)
+            _check_name_is_free(
+                command.name, unit.session.scalars(others.where(FinanceCategory.id != (command.id or 0)))
+            )
+            category = (
+                FinanceCategory() if command.id is None else unit.edit(FinanceCategory, command.id, command.version)
+            )
+            if category.key is not None and category.kind is not command.kind:
+                raise ValidationError(
+                    {
+                        "kind": UserError(
+                            N_(
+                                "An income category cannot become an expense category, or the reverse. "
+                                "Add another category."
+                            )
+                        )
+                    }
+                )
+            taken = set(unit.session.scalars(select(FinanceCategory.ledger_number)))
+            free_number = next(
+                number for number in map(str, count(_SUNDRY_NUMBERS[command.kind])) if number not in taken
+            )
+            usual_number = category.ledger_number if category.kind is command.kind else free_number
+            category.name = "" if category.key and _(category.key.label) == command.name else command.name
+            category.kind, category.is_hidden = command.kind, command.is_hidden
+            category.ledger_number = command.ledger_number or usual_number
+            return unit.add(category).id
+
+    def delete_category(self, category_id: int) -> None:
+        """Delete a category that the user added and never used, with its budgets. Raises ``NotEditableError``."""
+        with self._store.write("") as unit:
+            category = unit.get(FinanceCategory, category_id)
+            unit.label(N_("Category deleted: {name}"), name=category.display_name)
+            refusal = NotEditableError(N_("This category cannot be deleted. Hide it instead."))
+            if category.key is not None:
+                raise refusal
+            for budget in unit.session.scalars(select(Budget).where(Budget.category_id == category_id)).all():
+                unit.delete(budget)
+            unit.delete(category, while_used=refusal)
+
+    def save_transaction(self, command: SaveTransaction) -> int:
+        """Record or correct a transaction and return its id. Raises like :func:`record_transaction`."""
+        with self._store.write("") as unit:
+            transaction = record_transaction(unit, command)
+            if command.id is not None:
+                message = N_("Transaction of {amount} corrected")
+            elif all(split.account_id for split in command.splits):
+                message = N_("Transfer of {amount} recorded")
+            else:
+                message = (
+                    N_("Income of {amount} recorded") if command.amount > 0 else N_("Expense of {amount} recorded")
+                )
+            unit.label(message, amount=format_money(abs(command.amount), load_currency(unit.session)))
+            if command.id is None and transaction.number:
+                unit.set_undo_handler(UNDO_PAYMENT, id=transaction.id)
+            return transaction.id
+
+    def delete_transactions(self, transaction_ids: Collection[int]) -> None:
+        """Delete transactions, all or none; a numbered payment is cancelled instead. Raises ``NotEditableError``."""
+        with self._store.write(N_("Transaction deleted")) as unit:
+            if len(transaction_ids) > 1:
+                unit.label(N_("{count} transactions deleted"), count=len(transaction_ids))
+            release_lines(unit, transaction_ids)
+            for transaction_id in transaction_ids:
+                withdraw_transaction(unit, {"id": transaction_id})
+
+    def set_cleared(self, transaction_ids: Collection[int], is_cleared: bool, account_id: int | None = None) -> None:
+        """Tick or untick transactions against a statement; a deposited cheque stands for its slip.
+
+        For a transfer, ``account_id`` chooses the side; by default it is the one that a bank statement shows.
+        """
+        with self._store.write(N_("Ticked on the statement") if is_cleared else N_("Tick removed")) as unit:
+            at_bank = set(unit.session.scalars(select(Account.id).where(Account.kind.in_(STATEMENT_ACCOUNT_KINDS))))
+            for transaction_id in transaction_ids:
+                transaction = unit.get(Transaction, transaction_id)
+                side_ids = at_bank if account_id is None else {account_id}
+                if transaction.slip_id is not None:
+                    transaction, side_ids = unit.get(Transaction, transaction.slip_id), at_bank
+                other = select(Split).where(Split.transaction_id == transaction.id, Split.account_id.in_(side_ids))
+                splits = () if transaction.account_id in side_ids else unit.session.scalars(other).all()
+                for side in splits or (transaction,):
+                    side.is_cleared = is_cleared
+
+    def attach_receipt(self, transaction_id: int, receipt: ReceiptFile) -> None:
+        """Keep a file with a transaction, or remove it; this is allowed in a locked period."""
+        with self._store.write(N_("Receipt attached") if receipt.content else N_("Receipt removed")) as unit:
+            _set_receipt(unit, unit.get(Transaction, transaction_id), receipt)
+
+    def receipt(self, transaction_id: int) -> ReceiptFile:
+        """Load the file kept with a transaction. Raises ``NotFoundError``."""
+        with self._store.read() as unit:
+            transaction = unit.get(Transaction, transaction_id)
+            content = load_attachment_content(unit.session, transaction.receipt_digest or "")
+            return ReceiptFile(name=transaction.receipt_name, content=content)
+
+    def save_receivable(self, command: SaveReceivable) -> int:
+        """Record or correct a sale, a promise, a bill or an expense claim, and return its id.
+
+        Raises ``ValidationError``, or ``NotEditableError`` if another feature owns it or it has an invoice.
+        """
+        with self._store.write(N_("Saved: {name}"), name=command.description) as unit:
+            amount = _check_amount(unit, "amount", command.amount)
+            _check_date(command.called_on, self._today(unit), "called_on")
+            receivable = Receivable() if command.id is None else _load_own_receivable(unit, command.id, command.version)
+            current, paid = (ZERO, ZERO) if command.id is None else load_amount_and_paid(unit.session, command.id)
+            if paid and not 0 < paid / amount <= 1:
+                message = N_("{paid} are paid already: the amount cannot be lower.")
+                paid_text = format_money(abs(paid), load_currency(unit.session))
+                raise ValidationError({"amount": UserError(message, paid=paid_text)})
+            receivable.amount = (receivable.amount or ZERO) + amount - current
+            receivable.finance_category_id = unit.get(FinanceCategory, command.category_id).id
+            receivable.description, receivable.event_id = command.description, command.event_id
+            receivable.party_id, receivable.counterparty = (
+                command.party_id,
+                "" if command.party_id else command.counterparty,
+            )
+            receivable.called_on = receivable.starts_on = receivable.ends_on = command.called_on
+            receivable.due_on = command.due_on or command.called_on
+            return receivable.id or add_receivable(unit, receivable, "REC" if amount > 0 else "DEP").id
+
+    def cancel_receivable(self, receivable_id: int) -> None:
+        """Give up from today what is left of a sale, a promise, a bill or a claim. Raises ``NotEditableError``."""
+        with self._store.write("") as unit:
+            receivable, today = _load_own_receivable(unit, receivable_id), self._today(unit)
+            unit.label(N_("No longer owed: {name}"), name=receivable.description)
+            amount, paid = load_amount_and_paid(unit.session, receivable_id)
+            if not paid:
+                receivable.cancelled_on = receivable.cancelled_on or today
+            elif paid != amount:
+                kind = AdjustmentKind.REDUCTION
+                unit.add(
+                    ReceivableAdjustment(receivable_id=receivable_id, kind=kind, amount=paid - amount, noted_on=today)
+                )
+                unit.touch(receivable)
+
+    def report(self, year: int | None = None, basis: AccountingBasis | None = None) -> FinancialReport:
+        """Load the financial report of the year that starts in ``year``, by default the current one."""
+        with self._store.read() as unit:
+            today = self._today(unit)
+            year = load_book_years(unit.session, today)[0].first_on.year if year is None else year
+            return load_financial_report(unit.session, year, today, basis)
+
+    def write_report_pdf(self, report: FinancialReport, target: Target) -> int:
+        """Write the financial report as a PDF and return the page count. Raises ``PdfWriteError``."""
+        with self._store.read() as unit:
+            return render_financial_report(unit.session, report, target)
+
+    def write_report_workbook(self, report: FinancialReport, target: Path) -> None:
+        from secretariat.features.ledger.report_documents import write_financial_report_workbook
+
+        write_financial_report_workbook(target, report)
+
+    def set_budget(self, category_id: int, year: int, amount: Decimal | None) -> None:
+        """Set or, with None, remove a category's budget for the year that starts in ``year``. Raises ``UserError``."""
+        with self._store.write("") as unit:
+            category = unit.get(FinanceCategory, category_id)
+            label = load_year_starting_in(unit.session, year).label
+            unit.label(N_("Budget {year} saved: {name}"), year=label, name=category.display_name)
+            budget = unit.session.scalar(select(Budget).filter_by(category_id=category_id, year=year))
+            if amount is None:
+                if budget is not None:
+                    unit.delete(budget)
+                return
+            if amount < 0:
+                raise UserError(N_("Enter the budget without a minus sign, even for an expense."))
+            budget = budget or Budget(category_id=category_id, year=year)
+            budget.amount = check_amount(amount, load_currency(unit.session))
+            unit.add(budget)
+
+    def set_basis(self, basis: AccountingBasis) -> None:
+        """Choose when income and expenses count in the financial report, for all years."""
+        is_cash = basis is AccountingBasis.CASH
+        message = N_("The report counts only what is paid") if is_cash else N_("The report counts unpaid amounts too")
+        with self._store.write(message) as unit:
+            load_association(unit.session).accounting_basis = basis.value
+
+    def mark_conversion_notes_read(self) -> None:
+        """Stop showing what the upgrade did."""
+        with self._store.write(N_("Notes on the upgrade read")) as unit:
+            for note in unit.session.scalars(select(ConversionNote)):
+                note.is_read = True
+
+
+def render_financial_report(
+    session: Session, report: FinancialReport, target: Target, *, invariant: bool = False
+) -> int:
+    """Write the financial report under the association's letterhead, and return the page count."""
+    from secretariat.features.association.letterhead_data import build_letterhead
+    from secretariat.features.ledger.report_documents import write_financial_report_pdf
+
+    letterhead = build_letterhead(load_association_detail(session), load_logo(session))
+    return write_financial_report_pdf(target, report, letterhead, invariant=invariant)
+
+
+def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction:
+    """Record or correct an income, an expense or a transfer within a unit of work.
+
+    Raises ``ValidationError`` (impossible date, fraction of a franc, more than is owed), or ``NotEditableError``.
+    """
+    today = load_today(unit)
+    _check_date(command.paid_on, today, "paid_on")
+    for split in command.splits:
+        _check_amount(unit, "amount", split.amount)
+    _check_not_overpaid(unit, command)
+    if command.id is not None:
+        transaction = _load_editable_transaction(unit, command.id, command.version)
+    elif _needs_number(command):
+        transaction = Payment(number=take_payment_number(unit, today))
+    else:
+        transaction = Transaction()
+    is_cheque_received = command.method is PaymentMethod.CHEQUE and command.amount > 0
+    if (
+        command.id is not None
+        and not transaction.number
+        and is_cheque_received
+        and transaction.method != command.method
+    ):
+        message = N_("To put this cheque on a deposit slip, delete the transaction and enter it again.")
+        raise ValidationError({"method": UserError(message)})
+    if transaction.number and command.amount < 0:
+        raise ValidationError({"amount": UserError(N_("Enter the amount received."))})
+    account_id, booked_on = command.account_id or load_account_id_for(unit.session, command.method), command.paid_on
+    is_same_cheque = is_cheque_received and command.id is not None and transaction.method is PaymentMethod.CHEQUE
+    if is_same_cheque and transaction.number:  # correcting its label must not bring it back from the bank
+        account_id = transaction.account_id or account_id
+        is_redated = transaction.paid_on != command.paid_on
+        is_same_cheque = transaction.deposit_from is None or not is_redated
+        booked_on = booked_on if is_redated else transaction.booked_on or booked_on
+    if (transaction.amount, transaction.account_id) != (command.amount, account_id):
+        transaction.is_cleared = False
+    is_held = is_same_cheque and transaction.booked_on is None
+    for column, value in Transaction.column_values(command).items():
+        setattr(transaction, column, value)
+    transaction.account_id, transaction.booked_on = account_id, None if is_held else booked_on
+    if command.id is not None:  # an amount that this window changed meanwhile is kept, and would not match the splits
+        check_value_unchanged(command.amount, unit.add(transaction).amount)
+    if isinstance(transaction, Payment) and not is_same_cheque:
+        transaction.deposit_from = None
+        save_payment(unit, transaction, command.splits)
+    else:
+        replace_splits(unit, unit.add(transaction), command.splits)
+    if command.receipt is not None:
+        _set_receipt(unit, transaction, command.receipt)
+    return transaction
+
+
+def withdraw_transaction(unit: WriteUnit, values: Mapping[str, Any]) -> None:
+    """Delete the transaction ``values["id"]``, or cancel it if it is numbered. Raises ``NotEditableError``."""
+    transaction = _load_editable_transaction(unit, values["id"])
+    if isinstance(transaction, Payment):
+        reverse_payment(unit, transaction, _("Entered by mistake"), load_today(unit))
+    else:
+        delete_transaction(unit, transaction)
+
+
+def _save_account(unit: WriteUnit, command: SaveAccount) -> int:
+    accounts = unit.session.scalars(select(Account).order_by(Account.id)).all()
+    if command.id is not None:
+        account = unit.edit(Account, command.id, command.version)
+    else:
+        unnamed = (other for other in accounts if other.kind is command.kind and not other.name)
+        account = next(unnamed, None) or add_account(unit, command.kind)
+    _check_name_is_free(command.name, (other for other in accounts if other is not account and other.name))
+    if account.kind is not command.kind:
+        _check_kind_remains(account, accounts, "kind")
+    opening = (_check_amount(unit, "opening_balance", command.opening_balance), command.opened_on)
+    if opening != (account.opening_balance, account.opened_on):
+        open_on = load_first_unlocked_date(unit.session)
+        if account.opened_on is None and open_on > date.min:
+            account.opening_counts_from = open_on
+        account.opening_balance, account.opened_on = opening
+    account.name, account.kind, account.is_closed = command.name, command.kind, command.is_closed
+    account.ledger_number = command.ledger_number or account.ledger_number
+    return account.id
+
+
+def _needs_number(command: SaveTransaction) -> bool:
+    is_settlement = any(split.category_id is None and split.account_id is None for split in command.splits)
+    is_credit = any(not any(split[1:]) for split in command.splits)
+    is_from_debtor = is_credit or (is_settlement and command.party_id is not None)
+    return command.amount > 0 and (command.method is PaymentMethod.CHEQUE or is_from_debtor)
+
+
+def _load_editable_transaction(unit: WriteUnit, transaction_id: int, version: int | None = None) -> Transaction:
+    unit.session.execute(select(Transaction.id).where(Transaction.id == transaction_id).with_for_update())
+    transaction = unit.edit(Transaction, transaction_id, version)
+    if transaction.slip_id is not None:
+        raise NotEditableError(
+            N_("This cheque is on the deposit slip {number}. First undo that slip."),
+            number=unit.get(Transaction, transaction.slip_id).number,
+        )
+    is_followed = unit.session.scalar(select(Transaction.id).where(Transaction.payment_id == transaction_id).limit(1))
+    if is_followed or transaction.cancelled_on or transaction.kind not in EDITABLE_KINDS:
+        raise NotEditableError(N_("This transaction belongs to a payment. Change it in Dues › Payments."))
+    return transaction
+
+
+def _load_own_receivable(unit: WriteUnit, receivable_id: int, version: int | None = None) -> Receivable:
+    receivable = unit.edit(Receivable, receivable_id, version)
+    if receivable.kind is not ReceivableKind.OTHER:
+        raise NotEditableError(N_("To change this amount, open its due, event or grant."))
+    for invoice in load_invoice_rows(unit.session, receivable_ids=(receivable_id,)):
+        if invoice.is_active:
+            raise NotEditableError(
+                N_("Invoice {number} was issued for {reference}. Cancel it with a credit note first."),
+                reference=receivable.reference,
+                number=invoice.number,
+            )
+    return receivable
+
+
+def _check_not_overpaid(unit: WriteUnit, command: SaveTransaction) -> None:
+    """Raise ``ValidationError`` unless what is paid on each receivable stays between nothing and its amount."""
+    session = unit.session
+    for split in (split for split in command.splits if split.receivable_id is not None):
+        receivable = session.scalars(select(Receivable).filter_by(id=split.receivable_id).with_for_update()).one()
+        if receivable.kind in (ReceivableKind.CREDIT, ReceivableKind.VAT):
+            continue
+        amount, paid = load_amount_and_paid(session, receivable.id)
+        replaced = select(Split.amount).filter_by(transaction_id=command.id or 0, receivable_id=receivable.id)
+        paid -= sum(session.scalars(replaced), ZERO)
+        limits = (ZERO, paid, ZERO if receivable.cancelled_on else amount)
+        if not min(limits) <= paid + split.amount <= max(limits):
+            left = format_money(abs(limits[-1] - paid), load_currency(session))
+            message = N_("Only {amount} is left to pay on {reference}. Lower the amount.")
+            raise ValidationError({"amount": UserError(message, amount=left, reference=receivable.reference)})
+
+
+def _set_receipt(unit: WriteUnit, transaction: Transaction, receipt: ReceiptFile) -> None:
+    media_type = mimetypes.guess_type(receipt.name)[0] or "application/octet-stream"
+    digest = None
+    if receipt.content:
+        digest = store_attachment(unit.session, receipt.content, file_name=receipt.name, media_type=media_type)
+    transaction.receipt_name, transaction.receipt_digest = receipt.name if digest else "", digest
+
+
+def _check_amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:
+    try:
+        return check_amount(amount, load_currency(unit.session))
+    except UserError as error:
+        raise ValidationError({field: error}) from error
+
+
+def _check_date(day: date, today: date, field: str) -> None:
+    if day > today:
+        raise ValidationError(
+            {field: UserError(N_("This date is in the future. Record the payment once it has been made."))}
+        )
+    if day < add_months(today, -12 * _RETENTION_YEARS):
+        raise ValidationError({field: UserError(N_("This day is more than ten years ago. Check the year."))})
+
+
+def _check_name_is_free(name: str, others: Iterable[Account | FinanceCategory]) -> None:
+    if any(name_key(other.display_name) == name_key(name) for other in others):
+        raise ValidationError({"name": UserError(N_("“{name}” exists already: choose another name."), name=name)})
+
+
+def _check_kind_remains(account: Account, accounts: Iterable[Account], field: str) -> None:
+    if account.kind in _REQUIRED_KINDS and not any(
+        other.kind is account.kind for other in accounts if other is not account
+    ):
+        raise ValidationError({field: UserError(N_("This account is used for payments. It can only be renamed."))})

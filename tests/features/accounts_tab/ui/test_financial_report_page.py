@@ -1,0 +1,134 @@
+"""The treasurer reads the financial report, types the budget and attaches the report to the assembly."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QWidget
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.roles import Role
+from secretariat.db.store import Store
+from secretariat.features.accounts_tab.ui.financial_report_page import FinancialReportPage
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.ledger.routes import FinancialReportRoute
+from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.club_year import enter_club_year, record
+from tests.helpers.ui.windows import settle
+
+
+@pytest.fixture
+def page(window: MainWindow, tmp_path: Path, clock: FixedClock) -> FinancialReportPage:
+    app = Application(Store.create(file := tmp_path / "club.secretariat", clock=clock))
+    enter_club_year(app)
+    app.close_without_backup()
+    window.open_target(str(file))
+    settle(window)
+    window.go_to(FinancialReportRoute(2025))
+    settle(window)
+    return window.current_page()
+
+
+def find_cell(page: FinancialReportPage, name: str) -> QWidget:
+    cells = (*page.results.cells.values(), *page.balances.cells.values())
+    return next(cell for cell in cells if cell.accessibleName().startswith(name))
+
+
+@pytest.mark.smoke
+def test_switching_the_basis_changes_the_result_and_the_explanation(
+    window: MainWindow, page: FinancialReportPage
+) -> None:
+    assert find_cell(page, "Résultat (excédent) · 2025-2026").text().startswith("342,30")
+    page.basis_button.click()
+    settle(window)
+    assert find_cell(page, "Résultat (excédent) · 2025-2026").text().startswith("422,30")
+    assert "même impayées" in page.basis_text.text()
+
+
+def test_what_is_owed_opens_its_list_and_a_figures_filter_ends_when_the_page_is_left(
+    window: MainWindow, page: FinancialReportPage
+) -> None:
+    assert not any("2024-2025" in cell.accessibleName() for cell in page.results.cells.values())
+    find_cell(page, "Cotisations · 2025-2026").click()
+    settle(window)
+    book = window.current_page()
+    assert book.transactions.filter.category_id is not None
+    window.go_to(FinancialReportRoute(2025))
+    window.subtabs.buttons[0].click()
+    settle(window)
+    assert (window.current_page(), book.transactions.filter.category_id) == (book, None)
+    window.go_to(FinancialReportRoute(2025))
+    settle(window)
+    page.balances.cells[1, 0, 0].click()
+    settle(window)
+    assert [(row.label, row.balance) for row in book.current_list.rows] == [("Cotisation 2025-2026", 40)] * 2
+
+
+def test_the_report_of_a_year_that_the_assembly_does_not_approve_is_attached_only_if_confirmed(
+    window: MainWindow, page: FinancialReportPage
+) -> None:
+    app, questions = window.context.opened, []
+    meeting_id = app.meetings.save_meeting(
+        SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today + timedelta(days=20))
+    )
+    year = app.reports.reporting_year(meeting_id)
+    app.store.role = Role.MONEY
+    page.show_year(year + 1)
+    settle(window)
+    for answer in (False, True):
+        window.context.ask = lambda _parent, _title, text, answer=answer, **_options: questions.append(text) or answer
+        page.attach_to_assembly()
+        settle(window)
+        assert any(document.digest for document in app.meetings.detail(meeting_id).documents) is answer
+    assert f"approuve les comptes de {year}-{year + 1}" in questions[0]
+
+
+def test_enter_saves_a_budget_and_goes_down_the_column(window: MainWindow, page: FinancialReportPage) -> None:
+    window.activateWindow()
+    page.all_button.click()
+    first, second = (find_cell(page, f"{name} · Budget 2026-2027") for name in ("Cotisations", "Dons"))
+    first.setFocus()
+    QTest.keyClicks(first, "300")
+    QTest.keyClick(first, Qt.Key.Key_Return)
+    QTest.keyClicks(page.focusWidget(), "5")
+    settle(window)
+    assert (page.focusWidget(), second.text()) == (second, "5")
+    QTest.keyClicks(second, "0x")
+    QTest.keyClick(second, Qt.Key.Key_Return)
+    settle(window)
+    assert (page.focusWidget(), second.text(), second.property("state")) == (second, "50x", "error")
+    assert [row.next_budget for row in page.detail.report.categories if row.next_budget] == [Decimal(300)]
+    assert find_cell(page, "Total des recettes · Budget 2026-2027").text().startswith("300,00")
+
+
+def test_the_report_fills_the_accounts_that_the_assembly_expects_and_is_updated_there(
+    window: MainWindow, page: FinancialReportPage
+) -> None:
+    app = window.context.opened
+    meeting_id = app.meetings.save_meeting(
+        SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today + timedelta(days=20))
+    )
+    for title in ("Rapport du vérificateur aux comptes", "Comptes annuels"):
+        app.meetings.save_document(SaveDocument(meeting_id=meeting_id, title=title))
+    page.show_year(app.reports.reporting_year(meeting_id))
+    settle(window)
+    digests = set()
+    for label in ("Joindre", "Mettre à jour"):
+        assert page.attach_button.text().startswith(label)
+        page.attach_to_assembly()
+        settle(window)
+        assert page.attach_button.text().startswith("Joint à")
+        auditors, accounts = app.meetings.detail(meeting_id).documents
+        assert (auditors.digest, accounts.file_name.startswith("Rapport financier")) == (None, True)
+        digests.add(accounts.digest)
+        record(app, "-10", CategoryKey.RENT)
+        settle(window)
+    assert len(digests) == 2

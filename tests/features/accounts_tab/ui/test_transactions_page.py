@@ -1,0 +1,329 @@
+"""Test the page « Opérations » in the window of a new club."""
+
+from __future__ import annotations
+
+from datetime import date, time
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QUrl
+from PySide6.QtGui import QDesktopServices
+
+from secretariat.core.routes import HomeRoute
+from secretariat.features.accounts_tab.transaction_routes import (
+    AccountListRoute,
+    ConversionNotesRoute,
+    FinanceCategoriesRoute,
+    NewReceivableRoute,
+    ReceivablesRoute,
+)
+from secretariat.features.accounts_tab.ui.transactions_page import ConversionNotesDialog
+from secretariat.features.events.commands import CreateEvent
+from secretariat.features.ledger.commands import SaveReceivable, SaveTransaction, SplitDraft
+from secretariat.features.ledger.models import ConversionNote, ReceivableAdjustment
+from secretariat.features.ledger.routes import NewTransactionRoute, TransactionsRoute
+from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rules import AccountingBasis, AdjustmentKind, BookFigure, CategoryKey, CategoryKind
+from secretariat.features.members.commands import AddMember
+from secretariat.features.members.rules import PartyKind
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.backdating import on_day
+from tests.helpers.club_year import settle_debt
+from tests.helpers.ui.book_driver import TODAY, BookDriver, show_book
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.treasurer_driver import labels, simplify_amounts
+from tests.helpers.ui.windows import settle
+
+pytestmark = pytest.mark.usefixtures("no_stray_windows")
+
+
+@pytest.fixture
+def book(window: MainWindow, hands: SimulatedUser, home: Path) -> BookDriver:
+    return BookDriver(window, hands, home)
+
+
+def get_category_id(book: BookDriver, key: CategoryKey) -> int:
+    return next(row.id for row in book.app.ledger.categories() if row.key is key)
+
+
+def add_rent(book: BookDriver, amount: int, label: str = "Salle", on: date = TODAY) -> None:
+    split = SplitDraft(Decimal(-amount), category_id=get_category_id(book, CategoryKey.RENT))
+    book.app.ledger.save_transaction(SaveTransaction(paid_on=on, splits=(split,), description=label))
+    settle(book.window)
+
+
+def add_alice(book: BookDriver) -> None:
+    member = AddMember(kind=PartyKind.PERSON, first_name="Alice", last_name="Martin", category_id=book.rates["Normal"])
+    book.app.members.add_member(member)
+    settle(book.window)
+
+
+@pytest.mark.smoke
+def test_an_expense_takes_five_fields_and_enter_then_is_corrected_deleted_and_undone(book: BookDriver) -> None:
+    book.hands.press("Ctrl+N")
+    for text in ("12/03", "600", "Location", "Loy", "B"):
+        book.hands.type(text)
+        book.hands.press("Return")
+    assert book.lines("date", "label", "category", "account", "expense") == [
+        "12/03/2027 Location Loyers et salles Banque 600"
+    ]
+    assert book.balances() == "−600 · 0"
+    book.hands.press("F2")
+    book.save(amount="650")
+    assert book.lines("expense") == ["650"]
+    book.hands.press("Del")
+    assert book.lines("expense") == []
+    book.hands.press("Ctrl+Z")
+    assert book.lines("expense") == ["650"]
+
+
+def test_opening_balances_are_asked_for_until_given_and_are_one_undo_step(book: BookDriver) -> None:
+    book.click(book.page.opening_button)
+    book.save()
+    assert book.form.invalid_keys() == ("balance_1",)
+    for text in ("01/09/2026", "1200", "45", "3000"):
+        book.hands.type(text)
+        book.hands.press("Return")
+    assert (book.balances(), book.page.opening_strip.isVisible()) == ("1200 · 3000 · 45", False)
+    assert {row.opened_on for row in book.app.ledger.accounts()} == {date(2026, 9, 1), None}
+    book.hands.press("Ctrl+Z")
+    assert (book.balances(), book.page.opening_strip.isVisible()) == ("0 · 0", True)
+
+
+def test_ticks_give_the_balance_of_the_statement_and_each_side_of_a_transfer_has_its_own(book: BookDriver) -> None:
+    add_rent(book, 600)
+    book.record(book.page.transfer_button, amount="300")
+    assert book.lines("label", "category", "account", "income")[0] == "Dépôt d’espèces Dépôt de 300 Caisse → Banque –"
+    show_book(book.window, TransactionsRoute(TransactionFilter(account_id=1)))
+    assert book.footer().startswith("Solde pointé : 0 · Entrées : 300 · Sorties : 600")
+    book.select("Dépôt")
+    book.hands.press("Space")
+    assert book.footer().startswith("Solde pointé : 300 ")
+    table, model = book.page.transactions.list.table, book.page.transactions.list.model
+    book.hands.click(table.viewport(), table.visualRect(model.index(1, model.columnCount() - 1)).center())
+    assert book.footer().startswith("Solde pointé : −300 ")
+    book.hands.press("Ctrl+Z")
+    assert [book.page.transactions.is_ticked(row) for row in model.shown_rows()] == [True, False]
+    cash_id = next(row.id for row in book.page.book.accounts if row.name == "Caisse")
+    show_book(book.window, TransactionsRoute(TransactionFilter(account_id=cash_id)))
+    assert book.footer().startswith("Solde pointé : 0 ")
+
+
+def test_a_members_money_pays_her_dues_only_if_chosen_and_the_rest_needs_a_category(book: BookDriver) -> None:
+    add_alice(book)
+    book.click(book.page.income_button)
+    book.fill(amount="100", party_id="martin alice")
+    assert "Il reste 40 à régler" in simplify_amounts(book.form.fields["receivable_id"].message)
+    assert book.form.value("receivable_id") is None
+    book.save(receivable_id="40", account_id="Chèques")
+    assert book.form.invalid_keys() == ("category_id",)
+    assert simplify_amounts(book.form.fields["category_id"].title.text()) == "Catégorie du montant restant (60)"
+    book.save(category_id="Dons")
+    assert book.lines("label", "category", "income") == ["Alice Martin Cotisations, Dons 100"]
+    assert (book.page.book.owed, book.balances()) == ((), "0 · 0 · 100")
+    assert book.app.dues.undeposited_cheques().total == 100
+
+
+def test_a_cheque_needs_a_name_which_may_be_anybodys(book: BookDriver) -> None:
+    book.click(book.page.income_button)
+    book.save(amount="200", category_id="Dons", account_id="Chèques")
+    assert book.form.invalid_keys() == ("party_id",)
+    book.save(party_id="Jeanne Moreau", cheque_number="123")
+    (row,) = book.app.ledger.transactions(TransactionFilter())
+    assert (row.party_id, row.name, row.cheque_number, row.account) == (
+        None,
+        "Jeanne Moreau",
+        "123",
+        "Chèques à encaisser",
+    )
+
+
+def test_a_claim_is_paid_from_its_list_and_an_expense_of_its_amount_offers_it(book: BookDriver) -> None:
+    show_book(book.window, NewReceivableRoute())
+    book.save(amount="36", party_id="Paul", description="Essence", category_id="Déplacements")
+    assert book.footer() == "1 ligne · À recevoir : 0 · À payer : 36"
+    book.click(book.page.expense_button)
+    book.fill(amount="36")
+    assert book.form.fields["receivable_id"].isVisible()
+    book.page.transactions.pane.form().discard()
+    show_book(book.window, ReceivablesRoute())
+    book.select("Essence")
+    book.hands.press("Return", "Ctrl+Return")
+    assert book.lines("label") == []
+    show_book(book.window)
+    assert book.lines("label", "category", "expense") == ["Essence · Paul Déplacements 36"]
+    book.run_action("Essence", "Modifier")
+    book.save(amount="30")
+    assert [row.balance for row in book.page.book.owed] == [-6]
+
+
+def test_an_expense_is_split_for_an_event_with_a_new_category_and_a_receipt(
+    book: BookDriver, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    event = CreateEvent(title="Concert", starts_on=TODAY, starts=time(20), ends_on=TODAY, ends=time(22))
+    event_id, scan, opened = book.app.events.create_event(event), home / "ticket.jpg", list[QUrl]()
+    scan.write_bytes(b"scan")
+    book.window.context.ask_open = lambda *_given: scan
+    monkeypatch.setattr(QDesktopServices, "openUrl", lambda url: not opened.append(url))
+    book.click(book.page.expense_button)
+    form = book.form
+    book.fill(amount="100", category_id="+")
+    book.save(name="Partitions")
+    form.window().activateWindow()
+    form.more.click()
+    form.split_button.click()
+    form.fields["receipt"].control.click()
+    book.save(category_1="Réceptions", amount_1="130", event_id="Concert")
+    assert form.invalid_keys() == ("amount",)
+    book.save(amount_1="30")
+    (row,) = book.app.ledger.transactions(TransactionFilter(event_id=event_id))
+    assert [(split.destination, split.amount) for split in row.splits] == [("Partitions", -70), ("Réceptions", -30)]
+    book.run_action("Partitions", "Modifier")
+    book.save(description="Courses")
+    (corrected,) = book.app.ledger.transactions(TransactionFilter(event_id=event_id))
+    assert (corrected.splits, corrected.description) == (row.splits, "Courses")
+    book.run_action("Courses", "Ouvrir le justificatif")
+    assert Path(opened[0].toLocalFile()).read_bytes() == b"scan"
+
+
+def test_an_expense_of_an_event_takes_the_usual_five_fields_and_names_its_event(book: BookDriver) -> None:
+    event = CreateEvent(title="Concert", starts_on=TODAY, starts=time(20), ends_on=TODAY, ends=time(22))
+    chosen = TransactionFilter(event_id=book.app.events.create_event(event))
+    book.window.resize(1366, 700)
+    settle(book.window)
+    show_book(book.window, NewTransactionRoute(chosen, "Concert"))
+    assert "Concert" in labels(book.form)
+    assert not book.page.transactions.pane.form().submit_button.visibleRegion().isEmpty()
+    for text in ("12/03", "58", "Buffet", "Loy", "B"):
+        book.hands.type(text)
+        book.hands.press("Return")
+    assert len(book.app.ledger.transactions(chosen)) == 1
+    book.select("Buffet")
+    assert "Concert" in labels(book.page.transactions.inspector)
+
+
+def test_a_figure_of_the_report_lists_what_makes_it_and_its_chip_can_be_removed(book: BookDriver) -> None:
+    add_alice(book)
+    add_rent(book, 15)
+    add_rent(book, 7, on=date(2026, 5, 1))
+    assert book.lines("expense") == ["15"]
+    year = {"first_on": date(2026, 9, 1), "last_on": date(2027, 8, 31)}
+    result = TransactionFilter(**year, basis=AccountingBasis.ACCRUAL, figure=BookFigure.RESULT)
+    show_book(book.window, TransactionsRoute(result, "Résultat"))
+    assert book.footer() == "2 lignes · Recettes : 40 · Dépenses : 15 · Différence : 25"
+    chips = book.page.transactions.list.chips
+    chips.chip("other").removed.emit()
+    settle(book.window)
+    assert (book.footer(), chips.chip("other").isVisible()) == ("1 ligne · Total : 15", False)
+    show_book(book.window, TransactionsRoute(TransactionFilter(**year, account_id=1, figure=BookFigure.BALANCE)))
+    assert book.footer() == "2 lignes · Solde final : −22"
+    chips.chip("year").removed.emit()
+    settle(book.window)
+    assert book.lines("expense") == ["15", "7"]
+
+
+def test_an_expense_of_another_year_is_shown_once_saved(book: BookDriver) -> None:
+    book.record(book.page.expense_button, paid_on="10/08/2026", amount="5", category_id="Assurance")
+    assert book.lines("date") == ["10/08/2026"]
+
+
+def test_the_vat_held_is_paid_from_the_list_of_what_is_owed(book: BookDriver) -> None:
+    services = get_category_id(book, CategoryKey.SERVICES)
+    sale = SaveReceivable(
+        called_on=TODAY, amount=Decimal(100), category_id=services, description="Stage", counterparty="X"
+    )
+    sale_id = book.app.ledger.save_receivable(sale)
+    with book.app.store.write("TVA") as unit:
+        unit.add(
+            ReceivableAdjustment(receivable_id=sale_id, kind=AdjustmentKind.VAT, amount=Decimal(20), noted_on=TODAY)
+        )
+    show_book(book.window, ReceivablesRoute())
+    for label in ("Stage", "TVA"):
+        book.run_action(label, "Enregistrer le paiement")
+        book.save()
+    assert (book.lines("label"), book.balances()) == ([], "100 · 0")
+
+
+def test_an_account_is_closed_only_when_empty_and_a_hidden_category_is_not_offered(book: BookDriver) -> None:
+    show_book(book.window, AccountListRoute())
+    for name, balance in (("Livret A", "50"), ("Livret B", "0")):
+        book.hands.press("Ctrl+N")
+        book.save(name=name, opening_balance=balance, opened_on="01/01")
+        book.run_action(name, "Clôturer")
+    assert [row.name for row in book.page.book.accounts if row.is_closed] == ["Livret B"]
+    show_book(book.window, FinanceCategoriesRoute())
+    book.run_action("Assurance", "Masquer")
+    show_book(book.window, NewTransactionRoute(kind=CategoryKind.EXPENSE))
+    assert book.form.fields["category_id"].control.findText("Assurance") == -1
+    assert book.form.fields["account_id"].control.findText("Livret B") == -1
+
+
+def test_conversion_notes_show_on_the_home_page_and_above_the_list_until_read(book: BookDriver) -> None:
+    with book.app.store.write("Note") as unit:
+        unit.add(ConversionNote(code="cash_deposit", subject="VERSEMENT", dated_on=TODAY, amount=Decimal(80)))
+    book.window.go_to(HomeRoute())
+    settle(book.window)
+    assert "Vérifier la conversion" in labels(book.window.current_page())
+    show_book(book.window, ConversionNotesRoute())
+    dialog = book.window.findChild(ConversionNotesDialog)
+    assert ("VERSEMENT" in dialog.text.toPlainText(), book.page.notes_strip.isVisible()) == (True, True)
+    book.click(dialog.read_button)
+    assert not book.page.notes_strip.isVisible()
+
+
+def test_the_search_finds_the_forms_the_balances_and_a_transaction_by_its_label(book: BookDriver) -> None:
+    add_rent(book, 600, "Location du gymnase")
+    expected = {
+        "dépense": "Nouvelle dépense",
+        "recette": "Nouvelle recette",
+        "virement": "Virement entre vos comptes",
+        "solde banque": "Soldes des comptes",
+        "note de frais": "Note de frais ou facture à payer",
+        "gymnase": "Location du gymnase",
+    }
+    for query, title in expected.items():
+        book.window.find_everywhere(query)
+        book.hands.wait(600)
+        assert book.window.search_palette.results_view.sections[0].hits[0].title.text == title
+    add_rent(book, 5)
+    book.hands.press("Return")
+    assert book.lines("label") == ["Location du gymnase"]
+
+
+def test_with_the_tab_hidden_a_route_says_so_and_the_keys_follow_the_tabs_shown(book: BookDriver) -> None:
+    book.hands.press("Ctrl+1", "Ctrl+4")
+    assert book.window.page_key == "transactions"
+    book.app.association.set_feature_enabled("accounts_tab", False)
+    settle(book.window)
+    book.hands.press("Ctrl+4")
+    assert book.window.header.tab("events").isChecked()
+    book.window.go_to(TransactionsRoute())
+    assert "désactivée" in labels(book.window.overlay.notice)
+
+
+def test_the_foot_sets_an_early_renewal_apart_as_the_report_does(book: BookDriver) -> None:
+    add_alice(book)
+    book.app.dues.enrol(year=2027)
+    for due in book.app.ledger.receivables(ReceivableFilter()):
+        settle_debt(book.app, due.id, "40", TODAY, party_id=due.party_id)
+    add_rent(book, 10)
+    assert book.footer() == "3 lignes · Recettes : 40 · Dépenses : 10 · Différence : 30 · Reçu d’avance : 40"
+    assert book.app.ledger.report(2026).result == 30
+    with on_day(book.app, date(2027, 9, 5)):
+        add_rent(book, 15, on=book.app.today)
+        book.window.go_to(TransactionsRoute(TransactionFilter(first_on=date(2027, 9, 1))))
+        settle(book.window)
+        assert book.footer() == (
+            "1 ligne · Recettes : 40 · Dépenses : 15 · Différence : 25 · Reçu d’avance : 40 au début, 0 à la fin"
+        )
+        assert book.app.ledger.report(2027).result == 25
+
+
+def test_dues_of_the_next_season_are_not_to_receive_before_it_starts(book: BookDriver) -> None:
+    add_alice(book)
+    season = book.app.association.period()
+    book.app.dues.enrol(year=season.year + 1)
+    settle(book.window)
+    show_book(book.window, ReceivablesRoute())
+    assert len(book.lines("label")) == 1

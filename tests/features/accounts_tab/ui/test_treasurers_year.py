@@ -1,0 +1,99 @@
+"""Type a club's whole year in the window, and read its figures."""
+
+from __future__ import annotations
+
+from datetime import time
+from decimal import Decimal
+from pathlib import Path
+
+from PySide6.QtWidgets import QPushButton
+
+from secretariat.features.accounts_tab.transaction_routes import NewReceivableRoute, ReceivablesRoute
+from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.ledger.rules import AccountingBasis
+from secretariat.features.members.commands import AddMember
+from secretariat.features.members.rules import PartyKind
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.book_driver import TODAY, BookDriver, show_book
+from tests.helpers.ui.forms import close_dialogs
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.treasurer_driver import simplify_amounts
+
+# Each member's rate, then what was paid and into which account.
+MEMBERS = {
+    "Ana": ("Normal", "40", "Chèques"),
+    "Bea": ("Normal", "40", "Chèques"),
+    "Cyr": ("Couple", "65", "Chèques"),
+    "Dan": ("Normal", "40", "Caisse"),
+    "Eve": ("Réduit", "25", "Caisse"),
+    "Fay": ("Normal", "", ""),
+    "Guy": ("Normal", "100", "Chèques"),
+}
+
+
+def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
+    window: MainWindow, hands: SimulatedUser, home: Path
+) -> None:
+    book = BookDriver(window, hands, home)
+    app = book.app
+    app.association.set_feature_enabled("gifts", True)
+    for name, (rate, _amount, _account) in MEMBERS.items():
+        app.members.add_member(
+            AddMember(kind=PartyKind.PERSON, first_name=name, last_name="Roy", category_id=book.rates[rate])
+        )
+    concert = CreateEvent(
+        title="Concert", starts_on=TODAY, starts=time(20), ends_on=TODAY, ends=time(22), guest_price=Decimal(12)
+    )
+    app.events.register(RegisterParticipant(event_id=app.events.create_event(concert), name="Luc Petit"))
+    hands.wait()
+    page = book.page = show_book(window)
+    book.record(page.opening_button, balance_1="1200", balance_2="45", savings="3000")
+
+    show_book(window, ReceivablesRoute())
+    for name, (_rate, amount, account) in (*MEMBERS.items(), ("Luc", ("", "12", "Chèques"))):
+        if amount:
+            book.run_action(name, "Enregistrer le paiement")
+            book.fill(amount=amount, account_id=account)
+            book.save(**({"category_id": "Dons"} if name == "Guy" else {}))
+    assert book.balances() == "1200 · 3000 · 110 · 257"
+    book.click(next(link for link in page.balances.findChildren(QPushButton) if link.text() == "Déposer les chèques"))
+    hands.press("Ctrl+P")
+    close_dialogs(window)
+    window.activateWindow()
+    assert [slip.total for slip in app.dues.deposit_slips()] == [257]
+    show_book(window)
+    book.run_action("Ana", "Déclarer le chèque impayé")
+    book.save(fee="15")
+
+    show_book(window, NewReceivableRoute())
+    book.save(amount="36", party_id="Paul", description="Essence", category_id="Déplacements")
+    book.run_action("Essence", "Enregistrer le paiement")
+    book.save()
+    assert book.footer().endswith("À recevoir : 80 · À payer : 0")
+    for button, amount, category, account in (
+        (page.income_button, "310", "Événements", "Caisse"),
+        (page.income_button, "500", "Subventions", "Banque"),
+        (page.income_button, "72", "Intérêts", "Livret"),
+        (page.expense_button, "600", "Loyers", "Banque"),
+        (page.expense_button, "112,40", "Assurance", "Banque"),
+        (page.expense_button, "58,30", "Réceptions", "Caisse"),
+    ):
+        book.record(button, amount=amount, category_id=category, account_id=account)
+    book.record(page.transfer_button, amount="300", source_id="Caisse", account_id="Banque")
+    book.record(page.transfer_button, amount="400", source_id="Banque", account_id="Livret")
+
+    assert book.balances() == "1053,60 · 3472 · 61,70"
+    assert book.footer().endswith("Recettes : 1164 · Dépenses : 821,70 · Différence : 342,30")
+    assert {"Ana Roy · Impayé", "Bea Roy"} <= set(book.lines("label"))
+    (slip,) = app.dues.deposit_slips()
+    assert f"Bea Roy Remise {slip.number}" in book.lines("label", "account")
+    for text in ("Remise de 257", "Dépôt d’espèces"):
+        book.select(text)
+        hands.press("Space")
+    assert simplify_amounts(page.cleared_balance.text()) == "Solde pointé (Banque) : 1757"
+    assert book.select("Bea").transaction.is_cleared
+    page.transactions.list.select_filter("unticked")
+    assert set(book.lines("account")) == {"Banque", "Livret d’épargne", "Banque → Livret d’épargne"}
+    report = app.ledger.report()
+    assert (report.income, report.expenses, report.owed) == (1164, Decimal("821.70"), 80)
+    assert app.ledger.report(basis=AccountingBasis.ACCRUAL).result == Decimal("422.30")

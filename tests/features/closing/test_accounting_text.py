@@ -1,0 +1,66 @@
+"""What is said of the accounts is what they hold."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+
+from secretariat.application import Application
+from secretariat.features.bank.service import BankService
+from secretariat.features.closing.documents.export_tables import build_accounting_tables
+from secretariat.features.closing.rows import AccountingDocumentKind, ClosingIssueKind
+from secretariat.features.closing.text import format_closing_issue
+from secretariat.features.ledger.rules import PaymentMethod
+from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.services.accounting_sample import YEAR, files_in, pay, statement
+from tests.helpers.services.bank_sample import statement as bank_file
+from tests.helpers.services.dues_sample import prepare_with_dues
+
+
+def test_a_year_is_not_complete_while_nothing_was_checked_against_the_bank(app: Application) -> None:
+    members = prepare_with_dues(app)
+
+    def lacks() -> bool:
+        return ClosingIssueKind.NO_STATEMENT in {gap.lack for gap in app.closing.accounts(YEAR).gaps}
+
+    pay(app, members["Caillou"], 300, method=PaymentMethod.CASH)
+    assert not lacks()
+    pay(app, members["Brume"], 600)
+    assert lacks()
+    statement(app, (app.today, "VIR BRUME", 600))
+    assert not lacks()
+
+
+def test_what_came_in_and_what_went_out_are_not_added_up(app: Application) -> None:
+    prepare_with_dues(app)
+    statement(app, (date(2027, 5, 3), "VIR INCONNU", 250), (date(2027, 5, 4), "PRLV LOYER", -900))
+    accounts = app.closing.accounts(YEAR)
+    (gap,) = (gap for gap in accounts.gaps if gap.lack is ClosingIssueKind.LINES)
+    assert (
+        flat(format_closing_issue(gap, "EUR")[1])
+        == "250,00 € encaissés et 900,00 € dépensés à enregistrer dans les comptes"
+    )
+    assert gap.amount == Decimal(-650)
+    assert (
+        flat(build_accounting_tables(accounts)[AccountingDocumentKind.LINES].detail)
+        == "2 lignes de relevé, dont 2 à rapprocher"
+    )
+
+
+def test_the_file_holds_the_statements_of_its_period_as_they_came(app: Application, tmp_path: Path) -> None:
+    prepare_with_dues(app)
+    sent = [bank_file(f"{day};VIR BRUME;;600,00") for day in ("15/12/2026", "15/03/2027", "15/04/2027")]
+    for content in (*sent, sent[1]):
+        app.service(BankService).import_file(content, file_name="../export.csv")
+
+    def originals(*pieces: AccountingDocumentKind) -> list[bytes]:
+        app.closing.export_archive(tmp_path / "a.zip", YEAR, pieces)
+        held = {name: content for name, content in files_in(tmp_path / "a.zip").items() if "/" in name}
+        assert all(name.count("/") == 1 for name in held)
+        return list(held.values())
+
+    assert (originals(AccountingDocumentKind.LINES), originals(AccountingDocumentKind.DUES)) == (sent[1:], [])
+    for _step in ("an archive", "the other one", "the import of April"):
+        app.undo()
+    assert originals(AccountingDocumentKind.LINES) == sent[1:2]

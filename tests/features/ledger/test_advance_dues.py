@@ -1,0 +1,133 @@
+"""Dues paid before their season are received in advance, and are income from its first day."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.db.store import Store
+from secretariat.features.accounts_tab.transaction_list import TransactionListService
+from secretariat.features.association.models import Association
+from secretariat.features.dues.commands import CancelPayment
+from secretariat.features.ledger.models import ReceivableAdjustment
+from secretariat.features.ledger.queries.financial_report import load_category_totals
+from secretariat.features.ledger.report_tables import build_balance_tables, describe_basis
+from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rules import AccountingBasis, AdjustmentKind, PaymentReversal
+from tests.helpers.backdating import on_day
+from tests.helpers.club_year import settle_debt
+from tests.helpers.revisions import copy_rows, create_at_revision
+from tests.helpers.services.dues_sample import build_dues_call, prepare, save_scale
+
+CASH = AccountingBasis.CASH
+ACCRUAL = AccountingBasis.ACCRUAL
+DECEMBER = date(2026, 12, 15)
+PAY_DAY = date(2026, 12, 20)
+FIRST_DAY = date(2027, 1, 1)
+
+
+def pay_in_advance(app: Application, basis: AccountingBasis, called_on: date = DECEMBER) -> int:
+    """Ask 2 100 for 2027, receive in December half of a due of 600, and return that due's id."""
+    party_id = prepare(app)["Brume"]
+    with app.store.write("Sample") as unit:
+        unit.get(Association, 1).accounting_basis = basis.value
+    app.dues.call_dues(build_dues_call(save_scale(app), called_on=called_on))
+    (due,) = app.ledger.receivables(ReceivableFilter(party_id=party_id))
+    with on_day(app, PAY_DAY):
+        settle_debt(app, due.id, "300", PAY_DAY, party_id=party_id)
+    return due.id
+
+
+@pytest.mark.parametrize(
+    ("basis", "called_on", "unpaid", "income"),
+    [
+        (CASH, DECEMBER, 0, 300),
+        (CASH, FIRST_DAY, 0, 300),
+        (ACCRUAL, DECEMBER, 1800, 2100),
+        (ACCRUAL, FIRST_DAY, 0, 2100),
+    ],
+)
+def test_an_advance_is_income_of_its_season_in_both_reports_and_the_journal(
+    app: Application, basis: AccountingBasis, called_on: date, unpaid: int, income: int
+) -> None:
+    pay_in_advance(app, basis, called_on)
+    before = app.ledger.report(2026)
+    after = app.ledger.report(2027)
+    assert (before.income, before.credits, before.deferred, after.income) == (0, 0, unpaid, income)
+    for report, advances, deferred in ((before, [0, 300], 300 + unpaid), (after, [300, 0], 0)):
+        (line,) = build_balance_tables(report)[1].lines
+        assert (line.label, [cell.amount for cell in line.cells]) == ("Cotisations reçues d’avance", advances)
+        assert [sum(row.share for row in app.ledger.transactions(cell.filter)) for cell in line.cells] == advances
+        assert "seulement au début de cette période" in describe_basis(report)
+        with app.store.read() as unit:
+            assert sum(load_category_totals(unit.session, report.period).values()) == report.income
+        accounts = app.closing.accounts(report.period)
+        owed_before, called, received, ahead, owed = (total.amount for total in accounts.totals)
+        assert owed_before + called - received + ahead == owed == report.owed
+        entries = accounts.entries
+        lines = [line for entry in entries for line in entry.lines]
+        assert -sum(line.amount for line in lines if line.account == "487000") == deferred
+        assert -sum(line.amount for line in lines if line.account.startswith("7")) == report.income
+        assert all(len({line.account for line in entry.lines}) > 1 for entry in entries)
+
+
+@pytest.mark.parametrize("basis", AccountingBasis)
+def test_an_advance_is_held_without_its_vat(app: Application, basis: AccountingBasis) -> None:
+    due_id = pay_in_advance(app, basis)
+    with app.store.write("VAT") as unit:
+        unit.add(
+            ReceivableAdjustment(
+                receivable_id=due_id, kind=AdjustmentKind.VAT, amount=Decimal(120), noted_on=date(2026, 12, 22)
+            )
+        )
+    assert (app.ledger.report(2026).income, app.ledger.report(2026).advance_dues) == (0, 250)
+    assert (app.ledger.report(2027, CASH).income, app.ledger.report(2027).advance_dues) == (250, 0)
+
+
+@pytest.mark.parametrize(("day", "advance"), [(date(2026, 12, 28), 0), (FIRST_DAY, 300)])
+def test_a_bounced_advance_is_income_of_neither_year(app: Application, day: date, advance: int) -> None:
+    pay_in_advance(app, CASH)
+    (payment,) = app.dues.payments()
+    with on_day(app, day):
+        app.dues.cancel_payment(
+            CancelPayment(id=payment.id, version=payment.version, reason="Impayé", ending=PaymentReversal.BOUNCED)
+        )
+    reports = [app.ledger.report(year) for year in (2026, 2027)]
+    assert [(report.income, report.advance_dues) for report in reports] == [(0, advance), (0, 0)]
+
+
+@pytest.mark.both_databases
+def test_the_list_of_transactions_holds_an_advance_until_its_season_has_started(app: Application) -> None:
+    pay_in_advance(app, CASH)
+    book = app.service(TransactionListService)
+    with on_day(app, PAY_DAY):
+        assert book.listing(TransactionFilter()).held_at_end == 300
+    listing = book.listing(TransactionFilter(first_on=FIRST_DAY))
+    assert (listing.held_at_start, listing.held_at_end) == (300, 0)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("is_locked", "incomes", "note_count"), [(True, [300, 0], 0), (False, [0, 300], 1)])
+def test_upgrading_leaves_a_locked_advance_alone_and_announces_another(
+    app: Application,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    is_locked: bool,
+    incomes: list[int],
+    note_count: int,
+) -> None:
+    pay_in_advance(app, CASH)
+    if is_locked:
+        app.closing.lock(date(2026, 12, 31))
+    old_file = tmp_path / "old.secretariat"
+    with monkeypatch.context() as patch:
+        create_at_revision("0041", old_file, tmp_path, patch)
+    copy_rows(app, old_file)
+    upgraded = Application(Store.open(old_file, clock=app.clock))
+    assert [upgraded.ledger.report(year).income for year in (2026, 2027)] == incomes
+    assert ["300,00" in note for note in upgraded.ledger.conversion_notes()] == [True] * note_count
+    upgraded.close_without_backup()

@@ -1,0 +1,219 @@
+"""The financial report gives the figures worked out by hand, and each figure equals its list."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.application.initial_setup import InitialSetup
+from secretariat.core.errors import UserError
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.rules import Territory
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.ledger.models import Receivable, ReceivableAdjustment
+from secretariat.features.ledger.queries.entries import load_entries
+from secretariat.features.ledger.report_tables import build_printed_tables
+from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rows.financial_report import FinancialReport
+from secretariat.features.ledger.rules import AccountingBasis, AdjustmentKind, CategoryKey, CategoryKind
+from secretariat.formats.table_reader import read_table
+from tests.helpers.backdating import on_day
+from tests.helpers.club_year import LATER_DAY, add_debt, enter_club_year, find_category, record, settle_debt
+from tests.helpers.proofreading import extract_pdf_text
+
+CASH, ACCRUAL = AccountingBasis.CASH, AccountingBasis.ACCRUAL
+
+
+@pytest.fixture
+def club(app: Application) -> Application:
+    enter_club_year(app)
+    return app
+
+
+@pytest.fixture
+def cluster(app: Application) -> Application:
+    InitialSetup(CreateAssociation(name="Pôle Mer")).perform(app)
+    return app
+
+
+def read_amounts(report: FinancialReport) -> dict[CategoryKey | None, Decimal]:
+    return {row.key: row.amount for row in report.categories if row.amount}
+
+
+def add_vat(app: Application, receivable_id: int, amount: str, on: date) -> None:
+    with app.store.write("VAT") as unit:
+        kind = AdjustmentKind.VAT
+        unit.add(ReceivableAdjustment(receivable_id=receivable_id, kind=kind, amount=Decimal(amount), noted_on=on))
+
+
+def assert_figures_equal_their_lists(app: Application, report: FinancialReport) -> None:
+    for index, table in enumerate(build_printed_tables(report)):
+        for line in table.lines:
+            for cell in line.cells[-1:] if index == 3 else line.cells:  # an account's list leads to its closing balance
+                if isinstance(cell.filter, ReceivableFilter):
+                    total = sum(row.balance for row in app.ledger.receivables(cell.filter))
+                    assert (-total if cell.filter.side is CategoryKind.EXPENSE else total) == cell.amount, line.label
+                elif cell.filter is not None:
+                    total = sum(row.share for row in app.ledger.transactions(cell.filter))
+                    assert (-total if index == 1 else total) == (cell.amount or 0), line.label
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("basis", "income", "result"), [(None, "1164", "342.30"), (ACCRUAL, "1244", "422.30")])
+def test_a_club_year_gives_the_figures_worked_out_by_hand(
+    club: Application, basis: AccountingBasis | None, income: str, result: str
+) -> None:
+    report = club.ledger.report(2025, basis)
+    assert (report.income, report.expenses, report.result) == (Decimal(income), Decimal("821.70"), Decimal(result))
+    assert (report.owed, report.to_pay, report.credits, report.vat) == (80, 0, 0, 0)
+    assert {row.name: (row.opening, row.closing) for row in report.accounts} == {
+        "Banque": (1200, Decimal("1053.60")),
+        "Caisse": (45, Decimal("61.70")),
+        "Livret A": (3000, 3472),
+    }
+    assert_figures_equal_their_lists(club, report)
+    following = club.ledger.report(2026, basis)
+    assert [row.previous for row in following.categories] == [row.amount for row in report.categories]
+    assert [row.opening for row in following.accounts] == [row.closing for row in report.accounts]
+    assert_figures_equal_their_lists(club, following)
+
+
+@pytest.mark.parametrize("basis", AccountingBasis)
+def test_a_credit_is_held_and_is_no_income(club: Application, basis: AccountingBasis) -> None:
+    before = club.ledger.report(2025, basis)
+    club.dues.record_payment(RecordPayment(payer="Inconnu", paid_on=LATER_DAY, amount=Decimal(30), keep_credit=True))
+    report = club.ledger.report(2025, basis)
+    assert (report.income, report.credits) == (before.income, 30)
+    assert_figures_equal_their_lists(club, report)
+
+
+def test_an_accrued_due_is_named_by_its_year_and_says_what_is_paid(club: Application) -> None:
+    partly_paid = next(row for row in club.ledger.receivables(ReceivableFilter()) if "Fanny" in row.name)
+    settle_debt(club, partly_paid.id, "15", LATER_DAY)
+    chosen = TransactionFilter(category_id=find_category(club, CategoryKey.DUES), basis=ACCRUAL)
+    labels = {" ".join(row.description.split()) for row in club.ledger.transactions(chosen)}
+    assert labels >= {
+        "Anne Aubry · Cotisation 2025-2026 · impayée",
+        "Bruno Blanc · Cotisation 2025-2026 · payée",
+        "Fanny Faure · Cotisation 2025-2026 · reste 25,00 €",
+    }
+
+
+def test_vat_is_held_pro_rata_on_the_cash_basis_and_is_exact_once_all_is_paid(cluster: Application) -> None:
+    sale = add_debt(cluster, "100", CategoryKey.SERVICES, date(2026, 11, 2))
+    add_vat(cluster, sale, "20", date(2026, 11, 2))
+    for day in (date(2026, 12, 1), date(2027, 1, 5), date(2027, 2, 5)):
+        settle_debt(cluster, sale, "40", day)
+    reports = [cluster.ledger.report(year, CASH) for year in (2026, 2027)]
+    assert [(report.income, report.vat, report.owed) for report in reports] == [
+        (Decimal("33.33"), Decimal("6.67"), 80),
+        (Decimal("66.67"), 20, 0),
+    ]
+    accrued = cluster.ledger.report(2026)
+    assert (accrued.basis, accrued.income, accrued.vat) == (ACCRUAL, 100, 20)
+    for report in (*reports, accrued):
+        assert_figures_equal_their_lists(cluster, report)
+
+
+@pytest.mark.parametrize("basis", AccountingBasis)
+def test_vat_added_later_changes_no_earlier_entry(cluster: Application, basis: AccountingBasis) -> None:
+    sale, year_end = add_debt(cluster, "100", CategoryKey.SERVICES, date(2026, 11, 2)), date(2026, 12, 31)
+    settle_debt(cluster, sale, "60", date(2026, 12, 1))
+    with cluster.store.read() as unit:
+        before = load_entries(unit.session, basis, year_end)
+    add_vat(cluster, sale, "20", date(2027, 1, 10))
+    with cluster.store.read() as unit:
+        assert load_entries(unit.session, basis, year_end) == before
+    report = cluster.ledger.report(2027, basis)
+    assert (report.income, report.vat) == ((-10, 10) if basis is CASH else (0, 20))
+    assert_figures_equal_their_lists(cluster, report)
+
+
+def test_a_debt_given_up_in_a_later_year_is_an_expense(cluster: Application) -> None:
+    old, partly_paid = (add_debt(cluster, "100", CategoryKey.SERVICES, date(2026, 11, 2)) for _sale in range(2))
+    settle_debt(cluster, partly_paid, "70", date(2026, 12, 1))
+    for sale in (old, partly_paid, add_debt(cluster, "500", CategoryKey.SERVICES, date(2027, 2, 1))):
+        cluster.ledger.cancel_receivable(sale)
+    assert read_amounts(cluster.ledger.report(2026)) == {CategoryKey.SERVICES: 200}
+    report = cluster.ledger.report(2027)
+    assert read_amounts(report) == {CategoryKey.BAD_DEBTS: 130}
+    assert read_amounts(cluster.ledger.report(2027, CASH)) == {}
+    assert_figures_equal_their_lists(cluster, report)
+
+
+def test_a_debt_given_up_in_a_period_locked_before_the_upgrade_still_reduces_its_category(cluster: Application) -> None:
+    sale = add_debt(cluster, "100", CategoryKey.SERVICES, date(2026, 11, 2))
+    with on_day(cluster, date(2027, 2, 1)):
+        cluster.ledger.cancel_receivable(sale)
+    with cluster.store.write("Upgrade") as unit:
+        unit.get(Receivable, sale).former_rules_until = date(2027, 3, 31)
+    assert read_amounts(cluster.ledger.report(2027)) == {CategoryKey.SERVICES: -100}
+
+
+def test_an_unpaid_bill_is_to_pay_and_is_an_expense_on_the_accrual_basis_only(cluster: Application) -> None:
+    add_debt(cluster, "-90", CategoryKey.RENT, date(2027, 2, 1))
+    accrued, paid = cluster.ledger.report(2027), cluster.ledger.report(2027, CASH)
+    assert (accrued.expenses, paid.expenses, accrued.to_pay, paid.to_pay, paid.owed) == (90, 0, 90, 90, 0)
+    assert paid.accounts == ()
+    assert_figures_equal_their_lists(cluster, accrued)
+
+
+def test_francs_have_no_decimals_in_the_vat_held_or_in_a_budget(app: Application) -> None:
+    InitialSetup(CreateAssociation(name="Grappe", territory=Territory.CALEDONIE, currency="XPF")).perform(app)
+    sale = add_debt(app, "10000", CategoryKey.SERVICES, date(2027, 1, 4))
+    add_vat(app, sale, "1100", date(2027, 1, 4))
+    settle_debt(app, sale, "5000", date(2027, 2, 1))
+    report = app.ledger.report(2027, CASH)
+    assert (report.income, report.vat) == (4505, 495)
+    with pytest.raises(UserError, match="décimales"):
+        app.ledger.set_budget(find_category(app, CategoryKey.RENT), 2028, Decimal("10.50"))
+
+
+def test_a_budget_is_saved_replaced_removed_and_never_negative(cluster: Application) -> None:
+    rent = find_category(cluster, CategoryKey.RENT)
+    for amount in (Decimal(600), Decimal(650), None):
+        cluster.ledger.set_budget(rent, 2028, amount)
+        assert next(row for row in cluster.ledger.report(2027).categories if row.id == rent).next_budget == amount
+    with pytest.raises(UserError, match="signe moins"):
+        cluster.ledger.set_budget(rent, 2028, Decimal(-1))
+
+
+def test_the_pdf_has_one_page_even_with_every_category(club: Application) -> None:
+    for row in club.ledger.categories():
+        club.ledger.set_budget(row.id, 2026, Decimal(100))
+    report = replace(club.ledger.report(2025), to_pay=Decimal(1), credits=Decimal(1), vat=Decimal(1))
+    pdf = BytesIO()
+    assert club.ledger.write_report_pdf(report, pdf) == 1
+    text = extract_pdf_text(pdf.getvalue())
+    assert all(part in text for part in ("2025-2026", "342,30", "Budget 2026-2027", "trésorerie"))
+    assert "Budget 2025-2026" not in text
+
+
+def test_the_activity_report_quotes_the_financial_report_until_it_is_frozen(club: Application) -> None:
+    keys = ("income", "expenses", "result")
+    assert [club.reports.report(2025).value(key) for key in keys] == [116400, 82170, 34230]
+    club.reports.freeze(2025)
+    record(club, "-10", CategoryKey.RENT)
+    detail = club.reports.detail(2025)
+    assert (detail.report.value("result"), set(detail.changed)) == (34230, {"expenses", "result"})
+
+
+def test_the_command_prints_the_report_and_writes_its_workbook(run, tmp_path: Path) -> None:
+    file, workbook = tmp_path / "club.secretariat", tmp_path / "comptes.xlsx"
+    run("new", file, "--name", "Club")
+    finance, day = ("--db", file, "finance"), date(date.today().year - 1, 3, 2)
+    run(*finance, "account", "add", "Banque", "--opening", "100", "--on", f"01/01/{day.year}")
+    run(*finance, "expense", "12,50", "--account", "Banque", "--category", "Assurance", "--on", f"{day:%d/%m/%Y}")
+    printed = json.loads(run(*finance, "report", "--year", day.year, "--json", "--xlsx", workbook).out)
+    assert [printed[key] for key in ("income", "expenses", "result", "owed")] == ["0.00", "12.50", "-12.50", "0.00"]
+    assert printed["categories"] == [{"name": "Assurance", "kind": "expense", "amount": "12.50"}]
+    assert printed["accounts"] == [{"name": "Banque", "opening": "100.00", "closing": "87.50"}]
+    assert ("Banque", "100", "87,5") in [row.cells for row in read_table(workbook).rows]
+    assert "Résultat (déficit)" in run(*finance, "report", "--year", day.year).out
