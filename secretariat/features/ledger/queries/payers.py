@@ -1,0 +1,42 @@
+"""Find the adult who pays for a member: a cheque and a tax receipt bear the guardian's name, not the child's."""
+
+from collections.abc import Collection
+from datetime import date
+from typing import NamedTuple
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.db.statement_cache import alias
+from secretariat.features.members.models import Guardianship, Party
+from secretariat.features.members.rules.age import is_adult
+
+
+class PayingAdult(NamedTuple):
+    party_id: int
+    name: str
+
+
+class PayingAdults:
+    """Load, in one query, who pays for the children among ``party_ids``, by default for all children."""
+
+    def __init__(self, session: Session, party_ids: Collection[int] | None = None) -> None:
+        guardian = alias(Party, "guardian")
+        query = (
+            select(Party.id, Party.born_on, guardian.id, guardian.name)
+            .join(Guardianship, Guardianship.minor_id == Party.id)
+            .join(guardian, guardian.id == Guardianship.guardian_id)
+        )
+        if party_ids is not None:
+            query = query.where(Party.id.in_(party_ids))
+        self._by_child: dict[int | None, tuple[date | None, PayingAdult]] = {
+            child_id: (born_on, PayingAdult(guardian_id, name))
+            for child_id, born_on, guardian_id, name in session.execute(query)
+        }
+
+    def find(self, party_id: int | None, paid_on: date) -> PayingAdult | None:
+        """Return the guardian of a party who is a child on a date, or None for one who pays in their own name."""
+        if party_id not in self._by_child:
+            return None
+        born_on, guardian = self._by_child[party_id]
+        return None if is_adult(born_on, paid_on) else guardian
