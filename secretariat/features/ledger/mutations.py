@@ -46,6 +46,7 @@ _FIRST_LEDGER_NUMBERS = {
     AccountKind.CASH: 530000,
     AccountKind.ONLINE: 511500,
     AccountKind.CHEQUES: 511200,
+    AccountKind.VOUCHERS: 511800,
 }
 
 

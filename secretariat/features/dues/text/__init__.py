@@ -26,6 +26,7 @@ PAYMENT_METHOD_LABELS = {
     PaymentMethod.CARD: N_("Card payment"),
     PaymentMethod.DEBIT: N_("Direct debit"),
     PaymentMethod.CASH: N_("Cash"),
+    PaymentMethod.VOUCHER: N_("Other means of payment"),
     PaymentMethod.UNKNOWN: N_("Unknown method"),
 }
 HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED = N_("Headcount of {name} saved: {count}"), N_("{count} headcounts saved")

@@ -10,7 +10,9 @@ from decimal import Decimal
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
 from secretariat.db.column_types import Cents
 from secretariat.features.association.queries import load_currency
@@ -36,7 +38,12 @@ def load_default_account_id(session: Session, kind: AccountKind = AccountKind.BA
 
 
 def load_account_id_for(session: Session, method: PaymentMethod) -> int:
-    """Load the id of the account that a means of payment uses when nobody chose one, cheques in hand apart."""
+    """Load the id of the account that a means of payment uses when nobody chose one, cheques in hand apart.
+
+    Raises ``ValidationError`` for a named means, which only its account identifies.
+    """
+    if method is PaymentMethod.VOUCHER:
+        raise ValidationError({"method": UserError(N_("Choose the means of payment, or add it."))})
     return load_default_account_id(session, _KINDS_BY_METHOD.get(method, AccountKind.BANK))
 
 

@@ -22,6 +22,7 @@ class AccountKind(TextChoices):
     CASH = "cash", N_("Cash box")
     ONLINE = "online", N_("Online payments")
     CHEQUES = "cheques", N_("Cheques to be banked")
+    VOUCHERS = "vouchers", N_("Other means of payment")  # one for each means, where it awaits reimbursement
 
 
 STATEMENT_ACCOUNT_KINDS = (AccountKind.BANK, AccountKind.SAVINGS)
@@ -115,6 +116,8 @@ class PaymentMethod(enum.StrEnum):
     CARD = "card"
     DEBIT = "debit"
     CASH = "cash"
+    VOUCHER = "voucher"
+    """A means that the association names, such as Pass'Sport. The transaction's account bears that name."""
     UNKNOWN = "unknown"
     """Used for imported payments without a method; no form offers it."""
 
