@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.console import echo_error
 from secretariat.core.credentials import save_password
-from secretariat.core.errors import InfrastructureError, SecretariatError, UserError
+from secretariat.core.errors import DuplicatePaymentError, InfrastructureError, SecretariatError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.lock_preserving_file_reads import check_not_database
 from secretariat.core.workstation_settings import Settings
@@ -96,6 +96,8 @@ class CommandContext:
 
             if isinstance(error, UnknownUserError):
                 return _("To change anything, first say who you are: “users use NAME”, or --user NAME.")
+        if isinstance(error, DuplicatePaymentError):
+            return _("{refusal} If this is another one: --again.", refusal=error)
         return str(error)
 
     def create(self, target: str) -> Application:

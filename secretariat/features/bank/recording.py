@@ -39,9 +39,9 @@ from secretariat.features.ledger.mutations import (
     add_transaction,
     refund_credit,
     reverse_payment,
-    take_payment_number,
 )
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.receiving import MoneySource, receive_money
 from secretariat.features.ledger.rules import (
     LATEST,
     ZERO,
@@ -152,7 +152,7 @@ class BankMatchRecorder:
         is_grant = bool(settled) and all(owed.kind is ReceivableKind.GRANT for owed in settled)
         transaction = Transaction()
         if amount > 0 and is_personal and not is_grant:
-            transaction = Payment(number=take_payment_number(self._unit, self._today))
+            transaction = Payment()
             self.has_taken_numbers = True
         transaction.account_id, transaction.paid_on = line.account_id, self._get_booking_date(line)
         transaction.amount, transaction.method, transaction.is_cleared = amount, _detect_method(line), True
@@ -164,6 +164,8 @@ class BankMatchRecorder:
         # The text may name somebody, and a description is kept when a person is anonymised.
         text = "" if party_id or transaction.payer else line.text
         transaction.description = ", ".join(filter(None, labels)) or text
+        if amount > 0:
+            return receive_money(self._unit, transaction, splits, source=MoneySource.STATEMENT)
         return add_transaction(self._unit, transaction, splits)
 
     def _build_splits(self, share: BankLineShare, *, may_keep_credit: bool) -> list[SplitDraft]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
@@ -17,6 +16,7 @@ from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.reductions import REDUCTION_PARAMETERS, Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
+from secretariat.features.ledger.commands import clean_cheque_number
 from secretariat.features.ledger.rules import ZERO, AdjustmentKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import SetHeadcount
 from secretariat.features.members.rules.discounts import Discount
@@ -190,6 +190,7 @@ class RecordPayment:
     party_id: int | None = None
     payer: str = ""
     account_id: int | None = None  # by default the account of the method
+    is_online: bool = False  # the default account is then the online one
     operation: str | None = None
     deposit_from: date | None = None
     paid_on: date
@@ -210,7 +211,7 @@ class RecordPayment:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         check.collapse_all_spaces()
-        check.parse("cheque_number", _normalize_cheque_number)
+        check.parse("cheque_number", clean_cheque_number)
         check.parse_choice("method", PaymentMethod)
         if self.amount <= 0:
             check.add_error("amount", N_("Enter the amount received."))
@@ -219,12 +220,6 @@ class RecordPayment:
         if self.deposit_from is not None and self.method is not PaymentMethod.CHEQUE:
             check.add_error("deposit_from", N_("Only a cheque can be deposited later."))
         check.finish()
-
-
-def _normalize_cheque_number(text: str) -> str:
-    """Strip the prefix and spaces of a cheque number (« n° 12 345 » gives 12345), so that duplicates are detected."""
-    match = re.fullmatch(r"(?:n[°ºo]?\.?)?\s*([\d\s]+)", text, re.IGNORECASE)
-    return "".join(match[1].split()) if match else text
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -104,13 +104,16 @@ def _generate_payments(random: Random, row: Any, year: int, today: date, called_
     method = random.choices(
         [choice for choice, _ in _METHOD_WEIGHTS], weights=[weight for _, weight in _METHOD_WEIGHTS]
     )[0]
+    cheque_number = ""
+    if method is PaymentMethod.CHEQUE:  # it ends with the year, because a cheque of an earlier year would be refused
+        cheque_number = str(random.randint(1_000_000, 9_999_999) // 100 * 100 + year % 100)
     return [
         RecordPayment(
             party_id=row.party_id,
             paid_on=paid_on,
             amount=amount,
             method=method,
-            cheque_number=str(random.randint(1_000_000, 9_999_999)) if method is PaymentMethod.CHEQUE else "",
+            cheque_number=cheque_number,
             bank=random.choice(BANKS) if method is PaymentMethod.CHEQUE else "",
             reference=row.reference,
             allocation={row.id: amount},

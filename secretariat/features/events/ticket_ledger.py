@@ -17,26 +17,23 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date, load_today
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import CHARGED_STATES, EventKind, EventState
+from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice
 from secretariat.features.ledger.models import (
-    Account,
     Invoice,
     ReceivableAdjustment,
     Split,
     TicketReceivable,
     Transaction,
 )
-from secretariat.features.ledger.mutations import add_account
 from secretariat.features.ledger.queries.accounts import (
-    load_account_id_for,
     load_category_id,
-    load_default_account_id,
 )
 from secretariat.features.ledger.queries.allocations import select_splits
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.receiving import IncomingMoney, get_online_account_id, receive_money_in_bulk
 from secretariat.features.ledger.rules import (
     ZERO,
-    AccountKind,
     AdjustmentKind,
     CategoryKey,
     PaymentMethod,
@@ -138,15 +135,6 @@ class TicketLedger:
         )
         self._unit.touch(receivable)
 
-    def get_account_id(self, method: PaymentMethod, *, is_online: bool = False) -> int:
-        """Return the account that a place's money uses, cheques in hand apart; the online one is created if missing."""
-        if is_online:
-            query = select(Account.id).filter_by(kind=AccountKind.ONLINE).order_by(Account.is_closed, Account.id)
-            return self._session.scalar(query.limit(1)) or add_account(self._unit, AccountKind.ONLINE).id
-        if method is PaymentMethod.CARD:  # a card terminal pays into the bank
-            return load_default_account_id(self._session)
-        return load_account_id_for(self._session, method)
-
     def insert_money(self, entries: Sequence[TicketMoney], *, is_numbered: bool = True) -> None:
         """Bulk-insert payments and refunds. One dated in the locked period counts from the first open date."""
         if not entries:
@@ -158,54 +146,39 @@ class TicketLedger:
         columns = TicketReceivable.id, TicketReceivable.party_id, TicketReceivable.counterparty
         query = select(Registration.id, *columns, TicketReceivable.description).where(span)
         debts = {row[0]: row[1:] for row in self._session.execute(query.join_from(Registration, TicketReceivable))}
-        accounts = {
-            (method, is_online): self.get_account_id(method, is_online=is_online)
-            for method, is_online in sorted({(entry.method, entry.is_online) for entry in entries})
-        }
-        in_hand = load_default_account_id(self._session, AccountKind.CHEQUES)
-        count = sum(entry.amount > 0 for entry in entries) if is_numbered else 0
-        numbers = iter(self._take_numbers("PAI", count, is_released_by_undo=True))
-        transactions, splits = [], []
-        for id_, entry in zip(self._unit.allocate_ids(Transaction, len(entries)), entries, strict=True):
+        # The file may come from any ticket site, so a new account gets no name.
+        online_id = get_online_account_id(self._unit, "") if any(entry.is_online for entry in entries) else None
+        incoming = []
+        for entry in entries:
             receivable_id, party_id, counterparty, description = debts[entry.registration_id]
-            is_payment = is_numbered and entry.amount > 0
-            is_cheque = is_payment and entry.method is PaymentMethod.CHEQUE
-            transactions.append(
-                {
-                    "id": id_,
-                    "kind": TransactionKind.PAYMENT if is_payment else TransactionKind.OTHER,
-                    "number": next(numbers) if is_payment else None,
-                    "account_id": in_hand if is_cheque else accounts[entry.method, entry.is_online],
-                    "paid_on": entry.paid_on,
-                    "booked_on": max(entry.paid_on, self.open_on),
-                    "deposit_from": entry.paid_on if is_cheque else None,
-                    "amount": entry.amount,
-                    "method": entry.method,
-                    "description": description,
-                    "party_id": party_id,
-                    "payer": counterparty,
-                    "reference": entry.reference,
-                    "ticket": entry.ticket,
-                }
-            )
-            splits.append({"transaction_id": id_, "receivable_id": receivable_id, "amount": entry.amount})
-        self._unit.insert_rows(Transaction, transactions)
-        self._unit.insert_rows(Split, splits)
+            values = {
+                "kind": TransactionKind.PAYMENT if is_numbered and entry.amount > 0 else TransactionKind.OTHER,
+                "account_id": online_id if entry.is_online else None,
+                "paid_on": entry.paid_on,
+                "booked_on": max(entry.paid_on, self.open_on),
+                "deposit_from": entry.paid_on if entry.method is PaymentMethod.CHEQUE else None,
+                "amount": entry.amount,
+                "method": entry.method,
+                "description": description,
+                "party_id": party_id,
+                "payer": counterparty,
+                "reference": entry.reference,
+                "ticket": entry.ticket,
+            }
+            incoming.append(IncomingMoney(values, [SplitDraft(entry.amount, receivable_id)]))
+        receive_money_in_bulk(self._unit, incoming)
 
-    def _take_numbers(self, prefix: str, count: int, *, is_released_by_undo: bool = False) -> list[str]:
+    def _take_references(self, count: int) -> list[str]:
         if not count:
             return []
-        series = f"{prefix}-{self._today.year}"
+        series = f"{_SERIES}-{self._today.year}"
         first = self._unit.take_number(series)
-        if is_released_by_undo:
-            self._unit.reserve_undoable_numbers(series, first, first + count - 1)
-        else:
-            self._unit.reserve_numbers(series, first + count - 1)
+        self._unit.reserve_numbers(series, first + count - 1)
         return [f"{series}-{number:04d}" for number in range(first, first + count)]
 
     def _insert_receivables(self, rows: Sequence[Any]) -> list[int]:
         values = []
-        for row, reference in zip(rows, self._take_numbers(_SERIES, len(rows)), strict=True):
+        for row, reference in zip(rows, self._take_references(len(rows)), strict=True):
             event = self._get_event(row)
             day, zone = _get_day(event), ZoneInfo(event.time_zone)
             called_on = max(self.open_on, min(day, row.registered_at.astimezone(zone).date()))

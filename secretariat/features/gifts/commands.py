@@ -29,6 +29,7 @@ class RecordGift:
     account_id: int | None = None
     cheque_number: str = ""
     bank: str = ""
+    is_another: bool = False
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)

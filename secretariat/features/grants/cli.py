@@ -19,7 +19,7 @@ from secretariat.cli.command_context import (
     parse_year_argument,
 )
 from secretariat.cli.console import echo, echo_json, echo_table
-from secretariat.core.errors import DuplicatePaymentError, UserError
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.grants.rules import (
@@ -272,21 +272,18 @@ def record_grant_step(context: CommandContext, arguments: Any) -> None:
         "done_on": parse_optional_date(arguments.on, DateTense.PAST, existing.done_on),
     }
     if kind in PAYMENT_STEPS:
-        try:
-            service.save_instalment(
-                SaveGrantInstalment(
-                    **common_fields,
-                    id=existing.id,
-                    version=existing.version,
-                    kind=kind,
-                    amount=amount or existing.amount,
-                    transaction_id=existing.transaction_id,
-                    account_id=_find_account_id(context, arguments.account),
-                    is_another=arguments.again,
-                )
+        service.save_instalment(
+            SaveGrantInstalment(
+                **common_fields,
+                id=existing.id,
+                version=existing.version,
+                kind=kind,
+                amount=amount or existing.amount,
+                transaction_id=existing.transaction_id,
+                account_id=_find_account_id(context, arguments.account),
+                is_another=arguments.again,
             )
-        except DuplicatePaymentError as error:
-            raise DuplicatePaymentError(N_("{refusal} If this is another one: --again."), refusal=error) from error
+        )
     elif kind is GrantStepKind.DECISION:
         decision = (amount, arguments.refused) if amount or arguments.refused else (row.granted, row.refusal)
         service.record_decision(RecordGrantDecision(**common_fields, granted=decision[0], refusal=decision[1]))

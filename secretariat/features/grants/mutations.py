@@ -9,9 +9,9 @@ from itertools import pairwise
 
 from sqlalchemy import select
 
-from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
+from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.money import check_amount, round_half_up
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
@@ -22,6 +22,7 @@ from secretariat.features.grants.queries import book
 from secretariat.features.grants.rows import GrantRow
 from secretariat.features.grants.rules import ZERO, AidType, GrantStepKind
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.duplicates import check_not_duplicate_payment
 from secretariat.features.ledger.models import GrantReceivable, ReceivableAdjustment, Split, Transaction
 from secretariat.features.ledger.mutations import add_receivable, replace_splits
 from secretariat.features.ledger.queries.accounts import load_category_id
@@ -30,9 +31,6 @@ from secretariat.features.ledger.rules import AdjustmentKind, CategoryKey
 from secretariat.features.ledger.service import record_transaction
 from secretariat.features.tasks.models import Task
 from secretariat.features.tasks.rules import TaskTerm
-
-_SAME_PAYMENT_DAYS = 15
-_AMBIGUOUS_PAYMENT_DAYS = 120  # may be the same payment, dated by its notice, or the next: the user decides
 
 
 def get_or_create_funder(unit: WriteUnit, name: str) -> Funder:
@@ -178,7 +176,14 @@ def _load_receivables(unit: WriteUnit, row: GrantRow) -> list[GrantReceivable]:
 
 
 def record_payment(
-    unit: WriteUnit, row: GrantRow, transaction_id: int | None, account_id: int | None, amount: Decimal, on: date
+    unit: WriteUnit,
+    row: GrantRow,
+    transaction_id: int | None,
+    account_id: int | None,
+    amount: Decimal,
+    on: date,
+    *,
+    is_another: bool,
 ) -> int:
     """Make a new or existing transaction pay a grant, oldest year first, and return its id.
 
@@ -208,8 +213,12 @@ def record_payment(
             account_id=account_id,
             description=row.title,
             payer=row.funder,
+            is_another=is_another,
         )
         return record_transaction(unit, new).id
+    if not own:
+        share = Transaction(id=existing.id, amount=amount, paid_on=on)
+        check_not_duplicate_payment(unit, share, [receivables[0].id], is_another=is_another)
     account_id = existing.account_id and (account_id or existing.account_id)
     if (amount, on, account_id) != (sum(split.amount for split in replaced), existing.booked_on, existing.account_id):
         check_changeable(existing, is_shared=is_shared)
@@ -222,20 +231,3 @@ def check_changeable(transaction: Transaction, *, is_shared: bool) -> None:
     """Raise ``UserError`` unless a transaction is simple enough to be changed from a grant."""
     if is_shared or transaction.is_cleared or transaction.number or transaction.payment_id:
         raise UserError(N_("This transaction is cleared, numbered or split. Edit it in “Accounts”, “Transactions”."))
-
-
-def check_not_duplicate_payment(unit: WriteUnit, row: GrantRow, amount: Decimal, on: date, *, is_tied: bool) -> None:
-    """Raise ``DuplicatePaymentError`` if the book already has this amount around this date.
-
-    ``is_tied`` means that the payment is itself in the book, as income that was tied to no grant.
-    """
-    payments = book.load_grant_payments(unit.session)
-    for payment in payments[row.id] + ([] if is_tied else payments[None]):
-        days = _AMBIGUOUS_PAYMENT_DAYS if is_tied or payment.subsidy_id is None else _SAME_PAYMENT_DAYS
-        if payment.amount == amount and abs((payment.on - on).days) <= days:
-            raise DuplicatePaymentError(
-                N_("A payment of {amount} from {name} is already recorded on {date}."),
-                amount=format_money(amount, row.currency),
-                name=row.funder if payment.subsidy_id else payment.name or payment.description or row.funder,
-                date=format_short_date(payment.on),
-            )

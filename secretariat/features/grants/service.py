@@ -48,7 +48,6 @@ from secretariat.features.grants.mutations import (
     add_notice,
     check_amounts,
     check_changeable,
-    check_not_duplicate_payment,
     copy_budget,
     get_or_create_action,
     get_or_create_funder,
@@ -735,11 +734,12 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                 unit.save(GrantStep, command.id, command)
                 return
             if on is not None:
-                if not (command.is_another or existing.done_on):
-                    check_not_duplicate_payment(unit, row, amount, on, is_tied=command.transaction_id is not None)
                 given_up = _choose_given_up(unit, row, command, existing, left - amount)
                 give_up(unit, row, min(row.given_up, given_up), on)
-                last_id = record_payment(unit, row, command.transaction_id, command.account_id, amount, on) - 1
+                transaction_id = record_payment(
+                    unit, row, command.transaction_id, command.account_id, amount, on, is_another=command.is_another
+                )
+                last_id = transaction_id - 1
                 give_up(unit, row, given_up, on)
                 if command.kind is GrantStepKind.BALANCE and given_up < left - amount:
                     return  # not the last payment after all, so no planned balance is done

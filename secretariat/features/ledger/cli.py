@@ -60,10 +60,12 @@ def add_commands(commands: Any) -> None:
         parser.set_defaults(kind=kind)
         parser.add_argument("--account", metavar="NAME", required=True)
         parser.add_argument("--category", metavar="NAME", required=True)
+    income.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
     transfer = add_command(finance, "transfer", record_transfer, _("move money between two accounts"), has_json=True)
     transfer.add_argument("--from", dest="source", metavar="NAME", required=True)
     transfer.add_argument("--to", dest="target", metavar="NAME", required=True)
     for parser in (income, expense, transfer):
+        parser.set_defaults(again=False)
         parser.add_argument("amount", metavar=_("AMOUNT"))
         parser.add_argument("--label", metavar="TEXT", default="")
     for parser in (account, income, expense, transfer):
@@ -192,6 +194,7 @@ def _save_transaction(app: Application, arguments: Any, account: str, split: Spl
         account_id=find_by_name(app.ledger.accounts(), account).id,
         description=arguments.label,
         splits=(split,),
+        is_another=arguments.again,
     )
     _echo_saved(arguments, app.ledger.save_transaction(command), _("Transaction recorded"))
 

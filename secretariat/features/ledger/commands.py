@@ -31,6 +31,12 @@ class SplitDraft(NamedTuple):
         return cls(amount, allocation.receivable_id, allocation.category_id, event_id=allocation.event_id)
 
 
+def clean_cheque_number(text: str) -> str:
+    """Strip the prefix and spaces of a cheque number (« n° 12 345 » gives 12345), so that duplicates are detected."""
+    match = re.fullmatch(r"(?:n[°ºo]?\.?)?\s*([\d\s]+)", text, re.IGNORECASE)
+    return "".join(match[1].split()) if match else text
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveAccount:
     """Add an account, or update account ``id``. ``opening_balance`` is its balance on the morning of ``opened_on``.
@@ -116,6 +122,7 @@ class SaveTransaction:
     bank: str = ""
     note: str = ""
     receipt: ReceiptFile | None = None
+    is_another: bool = False  # the user confirmed that a similar income is not this one
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)

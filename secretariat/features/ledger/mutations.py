@@ -82,24 +82,6 @@ def take_payment_number(unit: WriteUnit, today: date) -> str:
     return f"PAI-{today.year}-{unit.take_number(f'PAI-{today.year}'):04d}"
 
 
-def save_payment(unit: WriteUnit, payment: Payment, splits: Iterable[SplitDraft]) -> Payment:
-    """Save a numbered payment, new or corrected, with its splits.
-
-    A cheque goes to the cheques in hand, and is held if ``deposit_from`` is later than ``paid_on``. Other money goes to
-    ``account_id``, by default the account of its method.
-    """
-    payment.booked_on = payment.paid_on
-    if payment.method is PaymentMethod.CHEQUE:
-        payment.deposit_from = max(payment.deposit_from or payment.paid_on, payment.paid_on)
-        payment.booked_on = payment.paid_on if payment.deposit_from == payment.paid_on else None
-    with unit.session.no_autoflush:
-        if payment.method is PaymentMethod.CHEQUE:
-            payment.account_id = load_default_account_id(unit.session, AccountKind.CHEQUES)
-        payment.account_id = payment.account_id or load_account_id_for(unit.session, payment.method)
-    replace_splits(unit, unit.add(payment), splits)
-    return payment
-
-
 def replace_splits(unit: WriteUnit, transaction: Transaction, splits: Iterable[SplitDraft]) -> None:
     """Give a transaction new splits, which must add up to its amount; those with one destination are merged."""
     amounts: dict[SplitDraft, Decimal] = {}
@@ -285,6 +267,8 @@ def refund_credit(
         if credit < amount:
             on = max(on, day)
             break
+    if method is PaymentMethod.CARD and payment.method is method:  # it goes back the way it came, online or not
+        account_id = account_id or payment.account_id
     account_id = account_id or load_account_id_for(session, method)
     unit.touch(payment)
     refund = Refund(payment_id=payment_id, account_id=account_id, paid_on=on, amount=-amount, method=method)

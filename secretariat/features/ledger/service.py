@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import mimetypes
 from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from itertools import count
@@ -39,8 +40,10 @@ from secretariat.features.ledger.commands import (
     SaveFinanceCategory,
     SaveReceivable,
     SaveTransaction,
+    clean_cheque_number,
 )
 from secretariat.features.ledger.conversion_notes import load_conversion_notes
+from secretariat.features.ledger.duplicates import check_new_cheques
 from secretariat.features.ledger.models import (
     Account,
     Budget,
@@ -58,8 +61,6 @@ from secretariat.features.ledger.mutations import (
     delete_transaction,
     replace_splits,
     reverse_payment,
-    save_payment,
-    take_payment_number,
 )
 from secretariat.features.ledger.queries.accounts import load_account_id_for, load_account_rows, load_category_rows
 from secretariat.features.ledger.queries.financial_report import load_book_years, load_financial_report
@@ -67,6 +68,7 @@ from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.queries.transactions import count_unbalanced_transactions, load_transaction_rows
+from secretariat.features.ledger.receiving import receive_money
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules import (
     EDITABLE_KINDS,
@@ -322,7 +324,8 @@ def render_financial_report(
 def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction:
     """Record or correct an income, an expense or a transfer within a unit of work.
 
-    Raises ``ValidationError`` (impossible date, fraction of a franc, more than is owed), or ``NotEditableError``.
+    Raises ``ValidationError`` (impossible date, fraction of a franc, more than is owed), ``NotEditableError``, or like
+    :func:`receive_money`.
     """
     today = load_today(unit)
     _check_date(command.paid_on, today, "paid_on")
@@ -332,7 +335,7 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
     if command.id is not None:
         transaction = _load_editable_transaction(unit, command.id, command.version)
     elif _needs_number(command):
-        transaction = Payment(number=take_payment_number(unit, today))
+        transaction = Payment()
     else:
         transaction = Transaction()
     is_cheque_received = command.method is PaymentMethod.CHEQUE and command.amount > 0
@@ -355,15 +358,19 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
         booked_on = booked_on if is_redated else transaction.booked_on or booked_on
     if (transaction.amount, transaction.account_id) != (command.amount, account_id):
         transaction.is_cleared = False
+    if is_same_cheque and (transaction.cheque_number, transaction.bank) != (command.cheque_number, command.bank):
+        command = replace(command, cheque_number=clean_cheque_number(command.cheque_number))
+        check_new_cheques(unit, [(command.cheque_number, command.bank)], command.id)
     is_held = is_same_cheque and transaction.booked_on is None
     for column, value in Transaction.column_values(command).items():
         setattr(transaction, column, value)
     transaction.account_id, transaction.booked_on = account_id, None if is_held else booked_on
     if command.id is not None:  # an amount that this window changed meanwhile is kept, and would not match the splits
         check_value_unchanged(command.amount, unit.add(transaction).amount)
-    if isinstance(transaction, Payment) and not is_same_cheque:
+    is_received = command.amount > 0 and not all(split.account_id for split in command.splits)
+    if (is_received or isinstance(transaction, Payment)) and not is_same_cheque:
         transaction.deposit_from = None
-        save_payment(unit, transaction, command.splits)
+        receive_money(unit, transaction, command.splits, is_another=command.is_another or command.id is not None)
     else:
         replace_splits(unit, unit.add(transaction), command.splits)
     if command.receipt is not None:

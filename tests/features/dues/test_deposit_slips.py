@@ -18,10 +18,10 @@ from secretariat.core.errors import DuplicatePaymentError
 from secretariat.features.dues.commands import CancelPayment, CorrectPayment, RecordPayment
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipFinalError
 from secretariat.features.dues.service.payments import (
-    DuplicateChequeError,
     NoFundsAvailableError,
     PaymentNotEditableError,
 )
+from secretariat.features.ledger.duplicates import DuplicateChequeError
 from tests.helpers.deposit_slips import read_deposit_slip_lines
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.services.deposit_slips import cheque

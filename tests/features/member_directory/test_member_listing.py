@@ -24,7 +24,7 @@ from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Payment
-from secretariat.features.ledger.mutations import save_payment
+from secretariat.features.ledger.receiving import receive_money
 from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.models import Attendance, Meeting
@@ -127,7 +127,7 @@ def _create_cluster(app: Application) -> dict[str, int]:
                     amount=Decimal(600),
                     method=PaymentMethod.TRANSFER,
                 )
-                save_payment(unit, payment, [SplitDraft(Decimal(600), due.id)])
+                receive_money(unit, payment, [SplitDraft(Decimal(600), due.id)])
     return ids
 
 

@@ -16,7 +16,7 @@ from secretariat.cli.command_context import (
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
-from secretariat.core.errors import DuplicatePaymentError, NotFoundError, UserError
+from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_short_date
@@ -293,8 +293,6 @@ def record_payment(context: CommandContext, arguments: Any) -> None:
         raise OverpaidError(
             N_("{refusal} Add --credit to keep it as credit, or --gift for a gift."), refusal=error
         ) from error
-    except DuplicatePaymentError as error:
-        raise DuplicatePaymentError(N_("{refusal} If this is another one: --again."), refusal=error) from error
     for debtor_id in debtors or filter(None, [party_id]):
         draft = app.dues.payment_draft(debtor_id)
         owed = sum((due.charge.balance for due in (*draft.dues, *draft.others) if due.reference), ZERO)

@@ -160,7 +160,7 @@ class PaymentDestinations:
 
     def list_accounts(self, method: PaymentMethod) -> list[tuple[int, str]]:
         """List the accounts that a means of payment can reach as (id, name), the default one first."""
-        kinds = {PaymentMethod.CASH: [AccountKind.CASH], PaymentMethod.CARD: [AccountKind.ONLINE, AccountKind.BANK]}
+        kinds = {PaymentMethod.CASH: [AccountKind.CASH], PaymentMethod.CARD: [AccountKind.BANK, AccountKind.ONLINE]}
         return [
             (id_, name)
             for wanted in kinds.get(method, [AccountKind.BANK])

@@ -36,9 +36,9 @@ from secretariat.features.dues.service.payments import (
     NoFundsAvailableError,
     PaymentActions,
     check_payment_editable,
-    get_payer_name,
 )
 from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import (
     Account,
     DepositSlip,

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 from decimal import Decimal
 from itertools import chain
 from typing import Any
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import func, select
 
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
@@ -17,7 +17,6 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import Currency, check_amount
 from secretariat.core.progress import Progress
-from secretariat.core.text_normalization import is_same_name, name_key
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
@@ -51,9 +50,9 @@ from secretariat.features.dues.service.enrolment_upkeep import end_enrolments
 from secretariat.features.dues.service.enrolments import label_enrolments
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.duplicates import check_not_duplicate_payment, get_payer_name
 from secretariat.features.ledger.models import (
     Account,
-    Credit,
     DepositSlip,
     FinanceCategory,
     Payment,
@@ -65,14 +64,12 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.mutations import (
     add_transaction,
     allocate_anew,
-    build_credit_values,
     move_amounts,
     reallocate,
     reverse_payment,
-    save_payment,
     take_payment_number,
 )
-from secretariat.features.ledger.queries.accounts import load_account_id_for, load_category_id, load_default_account_id
+from secretariat.features.ledger.queries.accounts import load_category_id, load_default_account_id
 from secretariat.features.ledger.queries.allocations import (
     Allocation,
     check_not_refunded,
@@ -83,6 +80,7 @@ from secretariat.features.ledger.queries.allocations import (
     load_held_amounts,
     select_splits,
 )
+from secretariat.features.ledger.receiving import IncomingMoney, receive_money, receive_money_in_bulk
 from secretariat.features.ledger.rules import (
     LATEST,
     ZERO,
@@ -90,68 +88,14 @@ from secretariat.features.ledger.rules import (
     CategoryKey,
     PaymentMethod,
     PaymentReversal,
-    TransactionKind,
 )
 from secretariat.features.members.models import Party
-
-_TRANSFER_WINDOW = timedelta(days=10)  # delay in entering a transfer; instalments are further apart
 
 _CANCELLATION_LABELS = {
     None: N_("Payment {number} cancelled"),
     PaymentReversal.BOUNCED: N_("Payment {number} unpaid"),
     PaymentReversal.REFUNDED: N_("Payment {number} refunded"),
 }
-
-
-class DuplicateChequeError(UserError):
-    """Raised when a cheque with the same bank and number exists; the value ``number`` identifies its payment."""
-
-
-def check_not_duplicate_payment(
-    unit: WriteUnit, command: RecordPayment, currency: Currency, excluded_id: int = 0
-) -> None:
-    """Raise ``UserError`` if a payment duplicates an uncancelled one other than ``excluded_id``.
-
-    The same cheque always raises ``DuplicateChequeError``; a similar payment is accepted if ``command.is_another`` is
-    set.
-    """
-    active = select(Payment).where(Payment.cancelled_on.is_(None), Payment.id != excluded_id).order_by(Payment.id)
-    when: ColumnElement[bool] = Payment.paid_on == command.paid_on
-    if command.method is PaymentMethod.TRANSFER and not excluded_id:
-        near = Payment.paid_on.between(command.paid_on - _TRANSFER_WINDOW, command.paid_on + _TRANSFER_WINDOW)
-        # bank lines always have a reference
-        when |= near & (Payment.method == command.method) & (Payment.reference != "")
-    same = when & (Payment.amount == command.amount)
-    same_payer = Payment.party_id == command.party_id if command.party_id else _match_payer_name(unit, command.payer)
-    if command.cheque_number:
-        # The number identifies a cheque, whatever date and amount were entered.
-        is_numbered = Payment.cheque_number != ""
-        numbered = is_numbered & (func.ltrim(Payment.cheque_number, "0") == command.cheque_number.lstrip("0"))
-        for payment in unit.session.scalars(active.where(numbered)).all() if command.bank else ():
-            if name_key(payment.bank) == name_key(command.bank):
-                raise DuplicateChequeError(
-                    N_("This cheque was already entered: {name}, {date}."),
-                    name=get_payer_name(unit, payment),
-                    date=format_short_date(payment.paid_on),
-                    number=payment.number,
-                )
-        # The cheque may have been recorded under a namesake, or without its number.
-        condition = (numbered & (same_payer | (Payment.amount == command.amount))) | (~is_numbered & same_payer & same)
-    else:
-        condition = same_payer & same
-    if not command.is_another and (duplicate := unit.session.scalars(active.where(condition)).first()) is not None:
-        raise DuplicatePaymentError(
-            N_("{amount} from {name} are recorded already, received on {date}: payment {number}."),
-            amount=format_money(duplicate.amount, currency),
-            name=get_payer_name(unit, duplicate),
-            date=format_short_date(duplicate.paid_on),
-            number=duplicate.number,
-        )
-
-
-def _match_payer_name(unit: WriteUnit, name: str) -> ColumnElement[bool]:
-    payer_names = unit.session.scalars(select(Payment.payer).distinct())
-    return Payment.payer.in_([name, *(other for other in payer_names if is_same_name(name, other))])
 
 
 def split_around_held_cheques(
@@ -239,11 +183,6 @@ def _load_credit(unit: WriteUnit, payment: Payment) -> Allocation:
     raise NoFundsAvailableError(N_("Payment {number} is already fully used."), number=payment.number)
 
 
-def get_payer_name(unit: WriteUnit, payment: Transaction) -> str:
-    """Return the name of the party or outside payer who made a payment."""
-    return payment.payer if payment.party_id is None else unit.get(Party, payment.party_id).name
-
-
 PAYMENT_TABLES = frozenset(kind.__tablename__ for kind in (Payment, Split, Due))  # the tables that a payment changes
 _AS_PROPOSED = FullPaymentChoices()
 _MAX_IDS_IN_QUERY = 5_000
@@ -315,7 +254,9 @@ class PaymentActions(BaseService):
             return existing_id
         # Taking a number blocks while another workstation records the same cheque under another name.
         payment = corrected or Payment(number=take_payment_number(unit, day), operation=command.operation)
-        check_not_duplicate_payment(unit, command, currency, excluded_id=corrected.id if corrected else 0)
+        # A duplicate also overpays, so look for it first: that is the more useful thing to say.
+        typed = Payment(id=payment.id, **Payment.column_values(command))
+        check_not_duplicate_payment(unit, typed, list(command.allocation or ()), is_another=command.is_another)
         if command.owed is not None and not command.is_another:
             owed = sum((due.balance for due in _load_dues(unit, party_id)), ZERO)
             if owed != command.owed:
@@ -333,7 +274,8 @@ class PaymentActions(BaseService):
         split = split_around_held_cheques(unit, command, charges, split, currency, payment.id or 0)
         for column, value in (Payment.column_values(command) | {"operation": payment.operation}).items():
             setattr(payment, column, value)
-        save_payment(unit, payment, build_splits(split, _load_rest_category_id(unit, command)))
+        splits = build_splits(split, _load_rest_category_id(unit, command))
+        receive_money(unit, payment, splits, is_another=command.is_another, is_online=command.is_online)
         unlinked_ids = enrolment.link_payments([payment.id])
         enrolment.label_payments([(name, format_money(command.amount, currency))])
         if corrected is None:
@@ -563,18 +505,8 @@ def insert_payments(
     for party_id, party_charges in charges.items():
         for charge in party_charges:
             parties_by_due.setdefault(charge.id, []).append(party_id)
-    series = f"PAI-{day.year}"
-    first = unit.take_number(series)
-    unit.reserve_undoable_numbers(series, first, first + len(commands) - 1)
-    ids = unit.allocate_ids(Payment, len(commands))
-    payments: list[dict[str, Any]] = []
-    parts: list[dict[str, Any]] = []
-    credits: list[dict[str, Any]] = []
-    credit_parts: list[dict[str, Any]] = []
-    account_ids = {
-        method: load_account_id_for(unit.session, method) for method in {command.method for command in commands}
-    }
-    for index, (id_, command) in enumerate(zip(ids, commands, strict=True)):
+    entries = []
+    for index, command in enumerate(commands):
         if progress is not None and index % 1_000 == 0:
             progress.update(index, len(commands))
         _validate_payment(command, currency, day)
@@ -584,20 +516,9 @@ def insert_payments(
         split = _split_checked(command, open_dues, first_ids, command.reference or str(command.party_id), currency)
         debtor_ids = {party_id for due_id in split.parts for party_id in parties_by_due[due_id]}
         charges |= {party_id: apply_allocations(charges.get(party_id, ()), split.parts) for party_id in debtor_ids}
-        number = f"{series}-{first + index:04d}"
-        values = {"id": id_, "kind": TransactionKind.PAYMENT, "number": number, "booked_on": command.paid_on}
-        account_id = command.account_id or account_ids[command.method]
-        payments.append(Payment.column_values(command) | values | {"account_id": account_id})
-        for part, due_id, category_id, *_others in build_splits(split, _load_rest_category_id(unit, command)):
-            parts.append({"transaction_id": id_, "receivable_id": due_id, "category_id": category_id, "amount": part})
-            if due_id is None and category_id is None:
-                credits.append(build_credit_values(id_, command.paid_on))
-                credit_parts.append(parts[-1])
-    unit.insert_rows(Payment, payments)
-    for credit_part, credit_id in zip(credit_parts, unit.insert_rows(Credit, credits), strict=True):
-        credit_part["receivable_id"] = credit_id
-    unit.insert_rows(Split, parts)
-    return ids
+        splits = build_splits(split, _load_rest_category_id(unit, command))
+        entries.append(IncomingMoney(Payment.column_values(command), splits, command.is_online))
+    return receive_money_in_bulk(unit, entries)
 
 
 def build_balance_changed_error(name: str, owed: Decimal, currency: Currency | str) -> BalanceChangedError:

@@ -20,7 +20,6 @@ from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount, PaymentBatchLine
 from secretariat.features.dues.rules import Charge, PaymentSplit, split_payment
-from secretariat.features.dues.service.payments import DuplicateChequeError
 from secretariat.features.dues.ui.payment_batch_payer_field import (
     BatchPayerEdit,
     PayerCache,
@@ -33,6 +32,7 @@ from secretariat.features.dues.ui.payment_entry_panel import (
     PaymentMethodSelector,
     is_likely_typo,
 )
+from secretariat.features.ledger.duplicates import DuplicateChequeError
 from secretariat.features.ledger.rules import ZERO, CategoryKey, CategoryKind, PaymentMethod
 from secretariat.features.ledger.ui.shared.pickers import CategoryComboBox
 from secretariat.ui.debounce import make_debounce_timer

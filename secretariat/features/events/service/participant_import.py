@@ -60,6 +60,7 @@ from secretariat.features.events.service.registration_and_check_in import (
 )
 from secretariat.features.events.ticket_ledger import TicketLedger, TicketMoney
 from secretariat.features.ledger.models import Transaction
+from secretariat.features.ledger.receiving import get_online_account_id
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_contact_values, build_person_values
@@ -270,7 +271,7 @@ def _write_payments(
         payment.ticket, payment.reference = line.ticket, payment.reference or line.reference
         is_movable = step.replaced_payment.is_editable and payment.account_id and payment.paid_on >= ledger.open_on
         if line.is_online and is_movable:
-            payment.account_id = ledger.get_account_id(line.method, is_online=True)
+            payment.account_id = get_online_account_id(unit, "")
     ledger.insert_money(entries)
 
 

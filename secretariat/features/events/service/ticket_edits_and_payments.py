@@ -15,7 +15,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.models import Association
-from secretariat.features.dues.service.payments import PAYMENTS_COUNTER, check_payment_editable, get_payer_name
+from secretariat.features.dues.service.payments import PAYMENTS_COUNTER, check_payment_editable
 from secretariat.features.events import queries
 from secretariat.features.events.commands.tickets import (
     EditRegistration,
@@ -46,14 +46,15 @@ from secretariat.features.events.service.registration_and_check_in import (
 )
 from secretariat.features.events.ticket_ledger import TicketLedger
 from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import Payment, TicketReceivable, Transaction
 from secretariat.features.ledger.mutations import (
     add_transaction,
     delete_transaction,
     reverse_payment,
-    save_payment,
-    take_payment_number,
 )
+from secretariat.features.ledger.queries.accounts import load_account_id_for
+from secretariat.features.ledger.receiving import get_online_account_id, receive_money
 from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations.edit_member import record_rename, update_party_names
@@ -127,7 +128,7 @@ class TicketsService(ParticipantImportActions):
             ledger.create_receivables([registration])
             debt = unit.get(TicketReceivable, registration.receivable_id or 0)
             values = {
-                "account_id": ledger.get_account_id(command.method),
+                "account_id": load_account_id_for(unit.session, command.method),
                 "paid_on": command.paid_on,
                 "amount": signed,
                 "method": command.method,
@@ -138,11 +139,11 @@ class TicketsService(ParticipantImportActions):
             }
             if command.is_refund:
                 if command.method is PaymentMethod.CARD and any(payment.is_online for payment in row.payments):
-                    values["account_id"] = ledger.get_account_id(command.method, is_online=True)
+                    values["account_id"] = get_online_account_id(unit, "")
                 add_transaction(unit, Transaction(**values), [SplitDraft(signed, debt.id)])
                 return
-            payment = Payment(number=take_payment_number(unit, self._today(unit)), bank=command.bank, **values)
-            save_payment(unit, payment, [SplitDraft(signed, debt.id)])
+            payment = Payment(bank=command.bank, **values)
+            receive_money(unit, payment, [SplitDraft(signed, debt.id)], is_another=command.is_another)
             unit.set_undo_handler(PAYMENTS_COUNTER, first_id=payment.id, last_id=payment.id)
 
     def delete_payment(self, payment_id: int) -> None:
@@ -211,17 +212,15 @@ def _lock_registration(unit: WriteUnit, registration_id: int) -> RegistrationRow
 
 
 def _check_not_duplicate(row: RegistrationRow, amount: Decimal, command: RecordTicketPayment, code: str) -> None:
-    """Reject a repeated amount that has the same date or exceeds the balance.
+    """Reject a repeated refund that has the same date or exceeds the balance.
 
     Also reject any amount if the total paid is no longer the one displayed.
     """
     is_beyond = not min(ZERO, row.left) <= amount <= max(ZERO, row.left)
     for payment in row.payments:
-        if payment.amount == amount and (payment.on == command.paid_on or is_beyond):
-            message = N_("A payment of {amount} from {name} is already recorded on {date}.")
-            refund_message = N_("A refund of {amount} to {name} is already recorded on {date}.")
+        if command.is_refund and payment.amount == amount and (payment.on == command.paid_on or is_beyond):
             raise DuplicatePaymentError(
-                message if amount > 0 else refund_message,
+                N_("A refund of {amount} to {name} is already recorded on {date}."),
                 amount=format_money(abs(amount), code),
                 name=row.name,
                 date=format_short_date(payment.on),

@@ -21,8 +21,6 @@ from secretariat.features.ledger.queries.allocations import is_booked, select_sp
 from secretariat.features.ledger.rows import AccountRow, FinanceCategoryRow
 from secretariat.features.ledger.rules import LATEST, ZERO, AccountKind, CategoryKey, CategoryKind, PaymentMethod
 
-_KINDS_BY_METHOD = {PaymentMethod.CASH: AccountKind.CASH, PaymentMethod.CARD: AccountKind.ONLINE}
-
 
 def load_category_id(session: Session, key: CategoryKey) -> int:
     """Load the id of one of the given categories, which cannot be deleted."""
@@ -44,7 +42,7 @@ def load_account_id_for(session: Session, method: PaymentMethod) -> int:
     """
     if method is PaymentMethod.VOUCHER:
         raise ValidationError({"method": UserError(N_("Choose the means of payment, or add it."))})
-    return load_default_account_id(session, _KINDS_BY_METHOD.get(method, AccountKind.BANK))
+    return load_default_account_id(session, AccountKind.CASH if method is PaymentMethod.CASH else AccountKind.BANK)
 
 
 def load_account_balances(session: Session, on: date = LATEST, period_end: date | None = None) -> dict[int, Decimal]:

@@ -1,0 +1,161 @@
+"""Bring money into the book. Dues, places, gifts, invoices, grants, other income, files and bank lines pass here."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any, NamedTuple, TypeVar
+
+from sqlalchemy import select
+
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_today
+from secretariat.features.ledger.commands import SplitDraft, clean_cheque_number
+from secretariat.features.ledger.duplicates import check_new_cheques, check_not_duplicate_payment
+from secretariat.features.ledger.models import Account, Credit, Payment, Split, Transaction
+from secretariat.features.ledger.mutations import add_account, build_credit_values, replace_splits, take_payment_number
+from secretariat.features.ledger.queries.accounts import load_account_id_for, load_default_account_id
+from secretariat.features.ledger.rules import AccountKind, PaymentMethod, TransactionKind
+
+T = TypeVar("T", bound=Transaction)
+
+
+class MoneySource(enum.Enum):
+    """List the ways in which the program learns of money."""
+
+    FORM = enum.auto()
+    """Somebody typed it, perhaps twice. A cheque is in hand."""
+    FILE = enum.auto()
+    """An import read it, and recognises its own lines. A cheque is at the bank, unless it has ``deposit_from``."""
+    STATEMENT = enum.auto()
+    """A bank line shows it in its account, and the user matched the line with no existing transaction."""
+
+
+class IncomingMoney(NamedTuple):
+    """Hold the column values and the splits of a transaction from a file. Its ``kind`` is by default a payment."""
+
+    values: Mapping[str, Any]
+    splits: Sequence[SplitDraft]
+    is_online: bool = False
+
+
+def receive_money(
+    unit: WriteUnit,
+    money: T,
+    splits: Collection[SplitDraft],
+    *,
+    source: MoneySource = MoneySource.FORM,
+    is_another: bool = False,
+    is_online: bool = False,
+) -> T:
+    """Save money received, new or corrected, with its splits. A ``Payment`` gets a number if it has none.
+
+    A cheque in hand is held if ``deposit_from`` is later than ``paid_on``. Other money goes to ``account_id``, by
+    default the online account if it was paid online, or else the account of its method.
+
+    Raises ``DuplicateChequeError``, or ``DuplicatePaymentError`` for a typed payment that resembles an earlier one,
+    unless it ``is_another``.
+    """
+    with unit.session.no_autoflush:
+        if isinstance(money, Payment) and not money.number:
+            # Taking a number blocks while another workstation records the same cheque.
+            money.number = take_payment_number(unit, load_today(unit))
+        values = Transaction.column_values(money)
+        for column, value in _Routing(unit, source).complete(values, is_online=is_online).items():
+            setattr(money, column, value)
+        receivable_ids = [split.receivable_id for split in splits if split.receivable_id]
+        check_not_duplicate_payment(
+            unit, money, receivable_ids, is_another=is_another or source is not MoneySource.FORM
+        )
+    replace_splits(unit, unit.add(money), splits)
+    return money
+
+
+def receive_money_in_bulk(unit: WriteUnit, entries: Sequence[IncomingMoney]) -> list[int]:
+    """Do what :func:`receive_money` does for a whole file in a few statements, and return the ids.
+
+    An entry's own ``booked_on`` is kept. Undoing the action releases the numbers.
+    """
+    routing = _Routing(unit, MoneySource.FILE)
+    rows = []
+    for entry in entries:
+        row = {"kind": TransactionKind.PAYMENT, "number": None, **entry.values}
+        row |= routing.complete(row, is_online=entry.is_online)
+        row["booked_on"] = entry.values.get("booked_on", row["booked_on"])
+        rows.append(row)
+    _number_payments(unit, [row for row in rows if row["kind"] is TransactionKind.PAYMENT])
+    check_new_cheques(unit, [(row["cheque_number"], row.get("bank", "")) for row in rows])
+    ids = unit.insert_rows(Transaction, rows)
+    splits: list[dict[str, Any]] = []
+    credits = []
+    credit_splits = []
+    for id_, entry in zip(ids, entries, strict=True):
+        for draft in entry.splits:
+            splits.append({"transaction_id": id_, **draft._asdict()})
+            if not (draft.receivable_id or draft.category_id or draft.account_id):
+                credits.append(build_credit_values(id_, entry.values["paid_on"]))
+                credit_splits.append(splits[-1])
+    for split, credit_id in zip(credit_splits, unit.insert_rows(Credit, credits), strict=True):
+        split["receivable_id"] = credit_id
+    unit.insert_rows(Split, splits)
+    return ids
+
+
+def get_online_account_id(unit: WriteUnit, name: str = "HelloAsso") -> int:
+    """Return the account in which money paid online awaits its payout; if there is none, create it under ``name``."""
+    query = select(Account.id).filter_by(kind=AccountKind.ONLINE)
+    query = query.order_by(Account.is_closed, Account.name != name, Account.id)
+    return unit.session.scalar(query.limit(1)) or add_account(unit, AccountKind.ONLINE, name).id
+
+
+class _Routing:
+    """Decide where money goes and from when it counts, looking each account up once."""
+
+    def __init__(self, unit: WriteUnit, source: MoneySource) -> None:
+        self._unit = unit
+        self._source = source
+        self._account_ids: dict[PaymentMethod | AccountKind, int] = {}
+
+    def complete(self, values: Mapping[str, Any], *, is_online: bool) -> dict[str, Any]:
+        """Return the column values that the rules set for a transaction."""
+        paid_on = values["paid_on"]
+        deposit_from = None
+        if self._is_cheque_in_hand(values):
+            deposit_from = max(values.get("deposit_from") or paid_on, paid_on)
+            account_id = self._get_account_id(AccountKind.CHEQUES)
+        else:
+            destination = AccountKind.ONLINE if is_online else values["method"]
+            account_id = values.get("account_id") or self._get_account_id(destination)
+        return {
+            "cheque_number": clean_cheque_number(values.get("cheque_number") or ""),
+            "account_id": account_id,
+            "deposit_from": deposit_from,
+            "booked_on": paid_on if deposit_from in (None, paid_on) else None,
+        }
+
+    def _is_cheque_in_hand(self, values: Mapping[str, Any]) -> bool:
+        # Only a numbered payment can go on a deposit slip.
+        if values["method"] != PaymentMethod.CHEQUE or values["kind"] != TransactionKind.PAYMENT:
+            return False
+        return self._source is MoneySource.FORM or values.get("deposit_from") is not None
+
+    def _get_account_id(self, destination: PaymentMethod | AccountKind) -> int:
+        if destination not in self._account_ids:
+            if destination is AccountKind.ONLINE:
+                account_id = get_online_account_id(self._unit)
+            elif isinstance(destination, AccountKind):
+                account_id = load_default_account_id(self._unit.session, destination)
+            else:
+                account_id = load_account_id_for(self._unit.session, destination)
+            self._account_ids[destination] = account_id
+        return self._account_ids[destination]
+
+
+def _number_payments(unit: WriteUnit, rows: Sequence[dict[str, Any]]) -> None:
+    if not rows:
+        return
+    series = f"PAI-{load_today(unit).year}"
+    first = unit.take_number(series)
+    unit.reserve_undoable_numbers(series, first, first + len(rows) - 1)
+    for number, row in enumerate(rows, first):
+        row["number"] = f"{series}-{number:04d}"
