@@ -14,7 +14,7 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
 from secretariat.features.events.rules import EventKind
-from secretariat.features.ledger.models import Invoice
+from secretariat.features.ledger.models import Invoice, InvoiceItem
 from secretariat.features.members.commands import AddContact, AddMember, NewContact, SaveCategory
 from tests.helpers.services.undo_used import DAY, KINDS, make
 from tests.helpers.tables import dump_tables
@@ -42,7 +42,7 @@ def test_no_creation_is_undone_while_something_refers_to_it(app: Application) ->
     """Every link between two tables, whichever actions write them."""
     assert len(LINKS) > 80
     before = dump_tables(app.store)
-    for link in (link for link in LINKS if link[0] is not Invoice):
+    for link in (link for link in LINKS if link[0] not in (Invoice, InvoiceItem)):
         created = created_and_used(app, *link)
         with pytest.raises(
             UndoDependencyError, match="d’autres saisies en dépendent" if app.store.is_server else "Used"
@@ -54,7 +54,7 @@ def test_no_creation_is_undone_while_something_refers_to_it(app: Application) ->
 
 
 def test_no_undo_erases_an_invoice_nor_what_it_refers_to(app: Application) -> None:
-    for kind, column, table in (link for link in LINKS if link[0] is Invoice):
+    for kind, column, table in (link for link in LINKS if link[0] in (Invoice, InvoiceItem)):
         created = created_and_used(app, kind, column, table)
         with pytest.raises(NothingToUndoError if table == Invoice.__tablename__ else UndoDependencyError):
             app.undo(created)

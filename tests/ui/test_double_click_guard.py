@@ -322,4 +322,4 @@ def test_the_dues_that_are_listed_are_invoiced_at_once_and_found_by_their_invoic
     invoice = opened.context.opened.service(InvoicesService).invoices().rows[-1]
     hands.type(invoice.number, campaign.list.search)
     hands.wait(300)
-    assert [row.due.id for row in campaign.list.model.shown_rows()] == [invoice.receivable_id]
+    assert [row.due.id for row in campaign.list.model.shown_rows()] == list(invoice.receivable_ids)

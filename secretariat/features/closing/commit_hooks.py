@@ -29,6 +29,7 @@ from secretariat.features.ledger.models import (
     Account,
     FinanceCategory,
     Invoice,
+    InvoiceItem,
     Receivable,
     ReceivableAdjustment,
     Split,
@@ -96,7 +97,11 @@ class _FactExtractor:
         yield _Fact(row.ended_on, row.id)
 
     def iter_invoice_facts(self, row: Any) -> Iterator[_Fact]:
-        yield _Fact(row.issued_on, (row.number, row.receivable_id, row.cancels_id, row.net, row.tax))
+        yield _Fact(row.issued_on, (row.number, row.cancels_id, row.net, row.tax))
+
+    def iter_invoice_item_facts(self, row: Any) -> Iterator[_Fact]:
+        issued_on = self._session.scalar(select(Invoice.issued_on).where(Invoice.id == row.invoice_id))
+        yield _Fact(issued_on, (row.invoice_id, row.receivable_id, row.net, row.tax))
 
     def iter_transaction_facts(self, row: Any) -> Iterator[_Fact]:
         value = (row.id, row.kind, row.number, row.account_id, row.booked_to or row.party_id, row.amount)
@@ -126,6 +131,7 @@ LOCKED_TABLES: Mapping[type[Record], Callable[[_FactExtractor, Any], Iterator[_F
     ReceivableAdjustment: _FactExtractor.iter_adjustment_facts,
     Instalment: _FactExtractor.iter_instalment_facts,
     Invoice: _FactExtractor.iter_invoice_facts,
+    InvoiceItem: _FactExtractor.iter_invoice_item_facts,
     Split: _FactExtractor.iter_split_facts,
     Account: _FactExtractor.iter_account_facts,
     FinanceCategory: _FactExtractor.iter_category_facts,

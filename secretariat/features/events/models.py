@@ -20,11 +20,18 @@ from secretariat.db.personal_data import (
 )
 from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventState, RegistrationState
 from secretariat.features.events.rules.tickets import RegistrationChannel
-from secretariat.features.ledger.models import Invoice, Reallocation, Receivable, ReceivableAdjustment, Split
+from secretariat.features.ledger.models import (
+    Invoice,
+    InvoiceItem,
+    Reallocation,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+)
 from secretariat.features.members.models import FOLLOWS_MERGE
 
 # What is owed for the places, its credit notes, and how money already received is shared; never a payment.
-_TICKET_DEBTS = (Receivable, ReceivableAdjustment, Invoice, Reallocation, Split)
+_TICKET_DEBTS = (Receivable, ReceivableAdjustment, Invoice, InvoiceItem, Reallocation, Split)
 
 
 class CustomEventKind(Record):

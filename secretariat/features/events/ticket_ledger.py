@@ -21,6 +21,7 @@ from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice
 from secretariat.features.ledger.models import (
     Invoice,
+    InvoiceItem,
     ReceivableAdjustment,
     Split,
     TicketReceivable,
@@ -90,7 +91,7 @@ class TicketLedger:
             ReceivableAdjustment.receivable_id == TicketReceivable.id, ReceivableAdjustment.is_automatic
         )
         has_history = or_(
-            *(exists().where(kind.receivable_id == TicketReceivable.id) for kind in (Invoice, ReceivableAdjustment))
+            *(exists().where(kind.receivable_id == TicketReceivable.id) for kind in (InvoiceItem, ReceivableAdjustment))
         )
         query = (
             select(Registration, TicketReceivable, changes.scalar_subquery(), has_history)
@@ -206,8 +207,10 @@ class TicketLedger:
         day, is_open = _get_day(event), receivable.called_on >= self.open_on
         receivable.description = _describe(event, row)
         if party_id != receivable.party_id:
-            invoiced_party = select(Invoice.party_id).filter_by(receivable_id=receivable.id).order_by(Invoice.id.desc())
-            if self._session.scalar(invoiced_party.limit(1)) != party_id:
+            invoiced_party = (
+                select(Invoice.party_id).join(InvoiceItem).where(InvoiceItem.receivable_id == receivable.id)
+            )
+            if self._session.scalar(invoiced_party.order_by(Invoice.id.desc()).limit(1)) != party_id:
                 check_not_invoiced(self._unit, receivable)
             if self._is_unlocked(receivable):
                 receivable.party_id = party_id

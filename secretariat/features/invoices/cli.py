@@ -1,10 +1,8 @@
-"""Define the invoice commands: invoices list, issue, credit, print, penalty."""
+"""Define the invoice commands: invoices list, issue, credit, print."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
-from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import (
@@ -14,22 +12,18 @@ from secretariat.cli.command_context import (
     check_document_path,
     parse_year_argument,
 )
-from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_saved, echo_table
+from secretariat.cli.console import ConsoleProgress, echo_error, echo_json_rows, echo_saved, echo_table
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.core.money import EUR, get_currency
 from secretariat.features.dues.cli.dues import find_due_by_reference
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
-from secretariat.features.invoices.rules import RECOVERY_FEE, compute_late_penalty
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.features.invoices.service import InvoicesService
     from secretariat.features.ledger.rows.invoices import InvoiceRow
-
-_RATE = re.compile(r"[0-9]{1,2}([.,][0-9]{1,3})?")
 
 
 def add_commands(commands: Any) -> None:
@@ -52,14 +46,10 @@ def add_commands(commands: Any) -> None:
     )
     credit_parser.add_argument("--reason", required=True, metavar="TEXT")
     credit_parser.add_argument("--cancel-debt", action="store_true", help=_("the amount is no longer owed"))
-    print_parser = add_command(invoices, "print", print_invoice, _("write an invoice or a credit note as a PDF"))
-    penalty_parser = add_command(
-        invoices, "penalty", show_late_penalty, _("calculate the late-payment penalty to date, without recording it")
+    print_parser = add_command(
+        invoices, "print", print_invoice, _("write an invoice or a credit note as a PDF"), has_json=True
     )
-    penalty_parser.add_argument("--rate", required=True, metavar="R", help=_("the yearly rate, in percent"))
-    for parser in (print_parser, penalty_parser):
-        parser.add_argument("--json", action="store_true")
-    for parser in (credit_parser, print_parser, penalty_parser):
+    for parser in (credit_parser, print_parser):
         parser.add_argument("number", metavar="FAC-…")
     print_parser.add_argument("target", metavar="TARGET.pdf")
     print_parser.add_argument(
@@ -114,43 +104,6 @@ def print_invoice(context: CommandContext, arguments: Any) -> None:
     invoice = _find_invoice(context.app, arguments.number)
     _get_service(context.app).write_invoice(invoice.id, target, ConsoleProgress(), is_updated=arguments.updated)
     echo_saved(target, as_json=arguments.json)
-
-
-def show_late_penalty(context: CommandContext, arguments: Any) -> None:
-    """Print the late penalty on an invoice's balance since its due date. Nothing is recorded."""
-    app, invoice = context.app, _find_invoice(context.app, arguments.number)
-    if not _RATE.fullmatch(arguments.rate):
-        raise UserError(N_("Enter the rate as a number, for example 12.15."))
-    (debt,) = _get_service(app).debts((invoice.receivable_id,))
-    if not (invoice.is_active and debt.balance > 0 and (days := (app.today - invoice.due_on).days) > 0):
-        raise UserError(N_("Invoice {number} is not late."), number=invoice.number)
-    currency_unit = get_currency(_get_service(app).invoices().currency)
-    amount = compute_late_penalty(debt.balance, Decimal(arguments.rate.replace(",", ".")), days, currency_unit)
-    if arguments.json:
-        echo_json(
-            {
-                "owed": debt.balance,
-                "days": days,
-                "penalty": amount,
-                "fee": RECOVERY_FEE if currency_unit is EUR else None,
-            }
-        )
-        return
-    echo(
-        _(
-            "Penalty on {owed} since {day}: {amount}",
-            owed=format_money(debt.balance, currency_unit),
-            day=format_short_date(invoice.due_on),
-            amount=format_money(amount, currency_unit),
-        )
-    )
-    if currency_unit is EUR:
-        echo(
-            _(
-                "A professional also owes {amount} for the costs of recovery.",
-                amount=format_money(RECOVERY_FEE, currency_unit),
-            )
-        )
 
 
 def _find_invoice(app: Application, number: str) -> InvoiceRow:

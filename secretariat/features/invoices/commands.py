@@ -35,9 +35,9 @@ class SaveDebtor(DebtorDetails):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class IssueInvoices:
-    """Issue one invoice per receivable of ``due_ids``; ``order_reference`` is the debtor's own reference.
+    """Invoice the receivables of ``due_ids``; ``order_reference`` is the debtor's own reference.
 
-    ``debtor`` applies to a single receivable only.
+    A place brings its debtor's other places at that event onto its invoice. ``debtor`` applies to a single invoice.
     """
 
     due_ids: tuple[int, ...]

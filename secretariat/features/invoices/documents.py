@@ -113,9 +113,9 @@ class InvoiceLetters(LetterCorrespondence):
         invoice = self.invoices[addressee.party_id]
         debt = self.debts[addressee.party_id]
         if placeholder == PAYMENT_INSTRUCTIONS and invoice.total > debt.paid:
-            return build_payment_instructions(
-                self.stationery.association, invoice.total - debt.paid, f"{invoice.number} {debt.reference}"
-            )
+            # A bank cuts a long label, which would then name only some of the places.
+            reference = invoice.number if invoice.receivable_ids[1:] else f"{invoice.number} {debt.reference}"
+            return build_payment_instructions(self.stationery.association, invoice.total - debt.paid, reference)
         return (
             self._build_parties_block(invoice)
             if placeholder == PARTIES

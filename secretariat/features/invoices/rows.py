@@ -29,7 +29,7 @@ class InvoiceBook:
 
     def find_last_taxation(self, *, is_for_dues: bool) -> Taxation | None:
         """Return the tax of the last invoice for dues, or for anything else: the two are often taxed differently."""
-        alike = (row for row in reversed(self.rows) if (row.receivable_id in self.due_ids) == is_for_dues)
+        alike = (row for row in reversed(self.rows) if (row.receivable_ids[0] in self.due_ids) == is_for_dues)
         return next((row.taxation for row in alike), None)
 
 
@@ -55,6 +55,7 @@ class InvoicedDebt:
 
     id: int
     is_due: bool
+    event_id: int | None  # set for a place only
     reference: str
     description: str
     party_id: int | None
@@ -72,7 +73,7 @@ class InvoicedDebt:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ListedInvoice:
-    """Hold an invoice or a credit note with the present state of its debt."""
+    """Hold an invoice or a credit note with the present state of its debts, added up."""
 
     id: int
     invoice: InvoiceRow

@@ -1,25 +1,48 @@
-"""Split debts into net amounts and tax (TV-COT-03), compute late penalties, and warn about undeliverable invoices."""
+"""Group debts into invoices, split them into net amounts and tax (TV-COT-03), and warn about undeliverable ones."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from decimal import Decimal
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.money import Currency, round_half_up
+from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.rules import compute_vat
 from secretariat.features.invoices.rows import InvoiceBook, InvoicedDebt
 from secretariat.features.ledger.rules import ZERO
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 
-RECOVERY_FEE = Decimal(40)
-"""Flat fee in euros that a business owes per invoice paid late (C. com. D.441-5)."""
+
+def get_invoice_key(debt: InvoicedDebt) -> tuple[int | None, int | str]:
+    """Return a key that is equal for debts that share an invoice: the places of one debtor at one event."""
+    if debt.event_id is None:
+        return None, debt.id
+    return debt.event_id, debt.party_id or normalize(debt.name)
 
 
-def compute_late_penalty(owed: Decimal, rate: Decimal, days: int, currency: Currency) -> Decimal:
-    """Compute late-payment interest on an amount with tax, at a yearly percentage ``rate`` (TV-COT-04)."""
-    return round_half_up(owed * rate * max(days, 0) / 36_500, currency)
+def group_by_invoice(debts: Iterable[InvoicedDebt]) -> list[list[InvoicedDebt]]:
+    """Group the debts that share an invoice, keeping their order."""
+    groups: dict[object, list[InvoicedDebt]] = {}
+    for debt in debts:
+        groups.setdefault(get_invoice_key(debt), []).append(debt)
+    return list(groups.values())
+
+
+def combine_debts(debts: Sequence[InvoicedDebt]) -> InvoicedDebt:
+    """Add up the debts of one invoice. The debtor and the period are those of the first."""
+    return replace(
+        debts[0],
+        reference=", ".join(debt.reference for debt in debts),
+        due_on=max(debt.due_on for debt in debts),
+        amount=sum((debt.amount for debt in debts), ZERO),
+        paid=sum((debt.paid for debt in debts), ZERO),
+        balance=sum((debt.balance for debt in debts), ZERO),
+        last_paid_on=max((debt.last_paid_on for debt in debts if debt.last_paid_on), default=None),
+        is_invoiceable=any(debt.is_invoiceable for debt in debts),
+    )
 
 
 class TaxMismatchError(UserError):

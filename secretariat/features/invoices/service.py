@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import asdict, replace
 from datetime import date
 from decimal import Decimal
@@ -40,7 +40,13 @@ from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices,
 from secretariat.features.invoices.documents import InvoiceLetters
 from secretariat.features.invoices.routes import SendInvoicesRoute
 from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt, ListedInvoice
-from secretariat.features.invoices.rules import TaxMismatchError, compute_net_amounts
+from secretariat.features.invoices.rules import (
+    TaxMismatchError,
+    combine_debts,
+    compute_net_amounts,
+    get_invoice_key,
+    group_by_invoice,
+)
 from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, DUES_INVOICE
 from secretariat.features.ledger.invoicing import (
     INVOICES_COUNTER,
@@ -48,11 +54,19 @@ from secretariat.features.ledger.invoicing import (
     issue_credit_note,
     take_invoice_number,
 )
-from secretariat.features.ledger.models import Invoice, Receivable, ReceivableAdjustment, Split, TicketReceivable
+from secretariat.features.ledger.models import (
+    Invoice,
+    InvoiceItem,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+    TicketReceivable,
+)
 from secretariat.features.ledger.mutations import reallocate
 from secretariat.features.ledger.queries.allocations import load_allocations
-from secretariat.features.ledger.queries.invoices import load_invoice_rows
+from secretariat.features.ledger.queries.invoices import load_invoice_rows, select_invoiced
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql, load_amount_and_paid
+from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules import LATEST, ZERO, AdjustmentKind, ReceivableKind
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.queries import load_messages_by_document, load_personal_document
@@ -83,7 +97,7 @@ def load_invoice_book(session: Session) -> InvoiceBook:
     unaddressed = session.scalars(unnumbered.where((Party.kind != PartyKind.PERSON) | (Party.email == "")))
     rows = load_invoice_rows(session)
     # Reading the dues makes the screens load this book again after each payment.
-    due_ids = session.scalars(select(Due.id).join(Invoice, Invoice.receivable_id == Due.id)) if rows else ()
+    due_ids = session.scalars(select(Due.id).join(InvoiceItem, InvoiceItem.receivable_id == Due.id)) if rows else ()
     return InvoiceBook(
         unaddressed=frozenset(unaddressed),
         rows=rows,
@@ -106,6 +120,7 @@ def load_debts(session: Session, *conditions: ColumnElement[bool]) -> list[Invoi
             InvoicedDebt,
             row,
             is_due=row.kind is ReceivableKind.DUE,
+            event_id=row.event_id if row.kind is ReceivableKind.TICKET else None,
             party_id=row.party_id or _find_party_id(session, row.counterparty),
             name=name or row.counterparty,
             amount=amount,
@@ -117,6 +132,32 @@ def load_debts(session: Session, *conditions: ColumnElement[bool]) -> list[Invoi
         )
         for row, name, amount, paid, balance, last_paid_on in session.execute(query).all()
     ]
+
+
+def _match_with_other_places(receivable_ids: Collection[int]) -> ColumnElement[bool]:
+    """Build the SQL condition for some receivables and for all the places at their events."""
+    is_place = Receivable.kind == ReceivableKind.TICKET
+    events = select(Receivable.event_id).where(is_place, Receivable.id.in_(receivable_ids)).correlate(None)
+    return Receivable.id.in_(receivable_ids) | (is_place & Receivable.event_id.in_(events))
+
+
+def _load_debts_to_invoice(session: Session, receivable_ids: Collection[int]) -> list[InvoicedDebt]:
+    """Load the receivables that have no invoice in force, with the other places that go on their invoices."""
+    invoiced = select_invoiced(InvoiceItem.receivable_id).correlate(None)
+    debts = load_debts(session, _match_with_other_places(receivable_ids), Receivable.id.not_in(invoiced))
+    asked_ids = set(receivable_ids)
+    keys = {get_invoice_key(debt) for debt in debts if debt.id in asked_ids}
+    return [debt for debt in debts if debt.id in asked_ids or (debt.is_invoiceable and get_invoice_key(debt) in keys)]
+
+
+def _load_debts_by_invoice(session: Session, rows: Collection[InvoiceRow]) -> dict[int, InvoicedDebt]:
+    """Load the present state of each invoice's debts, added up, by invoice id."""
+    ids = [row.id for row in rows]
+    covered = select(InvoiceItem.receivable_id).where(
+        InvoiceItem.invoice_id.between(min(ids, default=0), max(ids, default=0))
+    )
+    debts = {debt.id: debt for debt in load_debts(session, Receivable.id.in_(covered.correlate(None)))}
+    return {row.id: combine_debts([debts[id_] for id_ in row.receivable_ids]) for row in rows}
 
 
 def _find_party_id(session: Session, name: str) -> int | None:
@@ -135,8 +176,8 @@ def _load_non_member(session: Session, debt: InvoicedDebt) -> DebtorDetails | No
     return copy_fields(DebtorDetails, party, country="" if party.country == "FR" else party.country)
 
 
-def _save_debtor(unit: WriteUnit, debt: InvoicedDebt, command: SaveDebtor) -> InvoicedDebt:
-    """Store a debtor's details in a record without a membership, and return the debt with that record."""
+def _save_debtor(unit: WriteUnit, debt: InvoicedDebt, command: SaveDebtor) -> int:
+    """Store a debtor's details in a record without a membership, and return that record's id."""
     values = asdict(command)
     if debt.party_id is None:
         party = Party(name=debt.name, first_name="", last_name=debt.name * (command.kind is PartyKind.PERSON), **values)
@@ -146,7 +187,7 @@ def _save_debtor(unit: WriteUnit, debt: InvoicedDebt, command: SaveDebtor) -> In
         for field in values.keys() - {"kind"}:
             setattr(party, field, values[field])
     set_departement(party)
-    return replace(debt, party_id=unit.add(party).id)
+    return unit.add(party).id
 
 
 class InvoicesService(LetterServiceBase):
@@ -158,8 +199,8 @@ class InvoicesService(LetterServiceBase):
         """Return the invoices and credit notes with the present state of their debts, latest first."""
         with self._store.read() as unit:
             session, code = unit.session, load_currency(unit.session).code
-            is_invoiced = Receivable.id.in_(select(Invoice.receivable_id).correlate(None))
-            debts = {debt.id: debt for debt in load_debts(session, is_invoiced)}
+            rows = load_invoice_rows(session)
+            debts = _load_debts_by_invoice(session, rows)
             members = set(
                 session.scalars(select(Invoice.party_id).join(Membership, Membership.party_id == Invoice.party_id))
             )
@@ -167,11 +208,11 @@ class InvoicesService(LetterServiceBase):
                 ListedInvoice(
                     id=row.id,
                     invoice=row,
-                    debt=debts[row.receivable_id],
+                    debt=debts[row.id],
                     currency=code,
                     is_for_member=row.party_id in members,
                 )
-                for row in reversed(load_invoice_rows(session))
+                for row in reversed(rows)
             )
 
     def debts(self, receivable_ids: Collection[int]) -> list[InvoicedDebt]:
@@ -180,13 +221,19 @@ class InvoicesService(LetterServiceBase):
             debts = load_debts(unit.session, Receivable.id.in_(receivable_ids))
             return [replace(debt, non_member=_load_non_member(unit.session, debt)) for debt in debts]
 
+    def debts_to_invoice(self, receivable_ids: Collection[int]) -> list[InvoicedDebt]:
+        """Return the debts that invoicing some receivables would cover, in order of reference."""
+        with self._store.read() as unit:
+            debts = _load_debts_to_invoice(unit.session, receivable_ids)
+        return self.debts([debt.id for debt in debts])
+
     def find_debt(self, reference: str) -> InvoicedDebt | None:
         """Return the receivable with a reference, such as « BIL-2027-0012 »."""
         with self._store.read() as unit:
             return next(iter(load_debts(unit.session, Receivable.reference == reference.strip().upper())), None)
 
     def issue_invoices(self, command: IssueInvoices) -> tuple[int, ...]:
-        """Issue an invoice dated today for each receivable, all or none, and return the invoice ids.
+        """Invoice receivables with today's date, all or none, and return the invoice ids.
 
         One that has an invoice keeps it. Raises ``CannotInvoiceError``, or ``ValidationError`` if the tax does not
         fit the territory or a debt.
@@ -195,23 +242,22 @@ class InvoicesService(LetterServiceBase):
             session, today = unit.session, self._today(unit)
             association = load_association_detail(session)
             _check_seller(association, command.taxation)
-            session.execute(select(Receivable.id).where(Receivable.id.in_(command.due_ids)).with_for_update())
-            existing = {
-                row.receivable_id: row.id
-                for row in load_invoice_rows(session, receivable_ids=command.due_ids)
-                if row.is_active
-            }
-            uninvoiced = Receivable.id.in_(set(command.due_ids) - existing.keys())
-            debts = load_debts(session, uninvoiced)
-            if command.debtor is not None and len(debts) == 1:
-                debts = [_save_debtor(unit, debts[0], command.debtor)]
-            dues = {due.id: due for due in queries.load_due_rows(session, today, uninvoiced)}
+            concerned = select(Receivable.id).where(_match_with_other_places(command.due_ids))
+            session.execute(concerned.order_by(Receivable.id).with_for_update())
+            existing = [row.id for row in load_invoice_rows(session, receivable_ids=command.due_ids) if row.is_active]
+            debts = _load_debts_to_invoice(session, command.due_ids)
+            if command.debtor is not None and len(group_by_invoice(debts)) == 1:
+                party_id = _save_debtor(unit, debts[0], command.debtor)
+                debts = [replace(debt, party_id=party_id) for debt in debts]
+            dues = {due.id: due for due in queries.load_due_rows(session, today, Due.id.in_(command.due_ids))}
             people = load_addressees(
                 session, today, DUES_RECIPIENT_ROLES, {debt.party_id or 0 for debt in debts}, with_non_members=True
             )
             invoices = [
-                _issue_invoice(unit, command, association, debt, dues.get(debt.id), people.get(debt.party_id or 0))
-                for debt in debts
+                _issue_invoice(
+                    unit, command, association, group, dues.get(group[0].id), people.get(group[0].party_id or 0)
+                )
+                for group in group_by_invoice(debts)
             ]
             if len(invoices) == 1:
                 unit.label(N_("Invoice {number} issued to {name}"), number=invoices[0].number, name=debts[0].name)
@@ -219,7 +265,7 @@ class InvoicesService(LetterServiceBase):
                 unit.label(N_("Invoices {first} to {last} issued"), first=invoices[0].number, last=invoices[-1].number)
             if invoices:
                 unit.set_undo_handler(INVOICES_COUNTER, ids=[invoice.id for invoice in invoices])
-            return (*existing.values(), *(invoice.id for invoice in invoices))
+            return (*existing, *(invoice.id for invoice in invoices))
 
     def credit_invoice(self, command: CreditInvoice) -> int:
         """Cancel an invoice by a full credit note and return the note's id.
@@ -229,13 +275,15 @@ class InvoicesService(LetterServiceBase):
         """
         with self._store.write(N_("Credit note issued")) as unit:
             invoice = unit.load(Invoice, command.id)
-            if not load_invoice_rows(unit.session, (invoice.id,))[0].is_active:
+            (row,) = load_invoice_rows(unit.session, (invoice.id,))
+            if not row.is_active:
                 raise InvoiceImmutableError(
                     N_("{number} is already cancelled, or is itself a credit note."), number=invoice.number
                 )
             note = issue_credit_note(unit, invoice, command.reason, self._today(unit))
             if not command.is_still_owed:
-                _end_debt(unit, unit.get(Receivable, invoice.receivable_id), command.reason, note.issued_on)
+                for receivable_id in row.receivable_ids:
+                    _end_debt(unit, unit.get(Receivable, receivable_id), command.reason, note.issued_on)
             unit.label(N_("{number} cancelled by the credit note {note}"), number=invoice.number, note=note.number)
             unit.is_undoable = False  # the credit note is numbered: issue a new invoice instead
             return note.id
@@ -261,9 +309,8 @@ class InvoicesService(LetterServiceBase):
             currency, on = load_currency(session), self._today(unit)
             sent = load_messages_by_document(session, [row.number for row in by_party.values()], on)
             previous: dict[int | str, MessageRow] = {row.party_id: row for row in sent.values()}
-            is_listed = Receivable.id.in_([row.receivable_id for row in by_party.values()])
-            debts = {debt.id: debt for debt in load_debts(session, is_listed)}
-            campaign_id = session.scalar(select(Due.campaign_id).where(Due.id == last.receivable_id))
+            debts = _load_debts_by_invoice(session, by_party.values())
+            campaign_id = session.scalar(select(Due.campaign_id).where(Due.id.in_(last.receivable_ids)))
 
             def to_addressee(reader: MemberAddressee) -> Addressee:
                 row = by_party[reader.party_id]
@@ -279,7 +326,7 @@ class InvoicesService(LetterServiceBase):
                 about_id=campaign_id,
                 detail_title=_("Total"),
                 invoices=by_party,
-                debts={party_id: debts[row.receivable_id] for party_id, row in by_party.items()},
+                debts={party_id: debts[row.id] for party_id, row in by_party.items()},
                 addressees=tuple(map(to_addressee, people)),
             )
 
@@ -341,11 +388,13 @@ def _issue_invoice(
     unit: WriteUnit,
     command: IssueInvoices,
     association: AssociationDetail,
-    debt: InvoicedDebt,
+    debts: Sequence[InvoicedDebt],
     due: DueRow | None,
     reader: MemberAddressee | None,
 ) -> Invoice:
-    if not debt.is_invoiceable:
+    """Issue one invoice for a due, a sale, or the places of one debtor at one event."""
+    debt = combine_debts(debts)
+    if not all(part.is_invoiceable for part in debts):
         raise CannotInvoiceError(N_("There is nothing to invoice to {name} for this item."), name=debt.name)
     if reader is None:
         message = N_("The address of {name} is missing. Issue this invoice on its own to enter it.")
@@ -354,7 +403,9 @@ def _issue_invoice(
         raise CannotInvoiceError(
             N_("The invoice must show the address of {name}. Complete the record first."), name=debt.name
         )
-    today, (texts, amounts) = load_today(unit), _list_lines(unit.session, debt, due)
+    today = load_today(unit)
+    lines = _list_due_lines(unit.session, due) if due else [_build_line(unit.session, part) for part in debts]
+    amounts = [amount for _text, amount in lines]
     try:
         nets = compute_net_amounts(
             amounts, debt.amount - sum(amounts), command.taxation, get_currency(association.currency)
@@ -366,14 +417,12 @@ def _issue_invoice(
         "name": party.name,
         "parties": _build_party_lines(association, command.taxation, party),
         "traders": _build_traders(association, party) if command.taxation.is_vat else [],
-        "lines": [[text, str(net)] for text, net in zip(texts, nets, strict=True)],
+        "lines": [[text, str(net)] for (text, _amount), net in zip(lines, nets, strict=True)],
         "received": [str(debt.paid), debt.last_paid_on.isoformat() if debt.last_paid_on else None],
     }
-    unit.touch(unit.get(Receivable, debt.id))  # prevents undoing earlier changes to the debt
-    return unit.add(
+    invoice = unit.add(
         Invoice(
             number=take_invoice_number(unit, "FAC", today),
-            receivable_id=debt.id,
             party_id=party.id,
             issued_on=today,
             due_on=max(today, debt.due_on, *(part.due_on for part in (due.instalments if due else ()))),
@@ -384,15 +433,24 @@ def _issue_invoice(
             particulars=particulars,
         )
     )
+    for part, net in zip(debts, (invoice.net,) if due else nets, strict=True):
+        unit.add(InvoiceItem(invoice_id=invoice.id, receivable_id=part.id, net=net, tax=part.amount - net))
+        unit.touch(unit.get(Receivable, part.id))  # prevents undoing earlier changes to the debt
+    return invoice
 
 
-def _list_lines(session: Session, debt: InvoicedDebt, due: DueRow | None) -> tuple[list[str], list[Decimal]]:
-    """List the texts and the amounts of an invoice's lines, without any tax that was added to the debt."""
-    if due is None:
-        added_tax = select(func.sum(ReceivableAdjustment.amount, type_=Cents))
-        added_tax = added_tax.filter_by(receivable_id=debt.id, kind=AdjustmentKind.VAT)
-        text = f"{debt.description}, {format_date(debt.starts_on)} ({debt.reference})"
-        return [text], [debt.amount - (session.scalar(added_tax) or ZERO)]
+def _build_line(session: Session, debt: InvoicedDebt) -> tuple[str, Decimal]:
+    """Build the text and the amount of the line for a place or a sale, without any tax that was added to it."""
+    added_tax = select(func.sum(ReceivableAdjustment.amount, type_=Cents))
+    added_tax = added_tax.filter_by(receivable_id=debt.id, kind=AdjustmentKind.VAT)
+    dates = format_date(debt.starts_on)
+    if debt.ends_on > debt.starts_on:
+        dates = _("from {first} to {last}", first=dates, last=format_date(debt.ends_on))
+    return f"{debt.description}, {dates} ({debt.reference})", debt.amount - (session.scalar(added_tax) or ZERO)
+
+
+def _list_due_lines(session: Session, due: DueRow) -> list[tuple[str, Decimal]]:
+    """List the text and the amount of each line for a due, without any tax that was added to it."""
     changes = [line for line in due.lines if line.kind is not AdjustmentKind.VAT]
     price = due.called - sum(line.amount for line in due.lines)
     title = _(
@@ -404,7 +462,7 @@ def _list_lines(session: Session, debt: InvoicedDebt, due: DueRow | None) -> tup
         price += sum(line.amount for line in changes if line.is_automatic)
         changes = [line for line in changes if not line.is_automatic]
     texts = [" – ".join(filter(None, (_(_LINE_LABELS[line.kind]), line.reason))) for line in changes]
-    return [title, *texts], [price, *(line.amount for line in changes)]
+    return [(title, price), *zip(texts, (line.amount for line in changes), strict=True)]
 
 
 def _describe_enrolments(session: Session, due: DueRow) -> list[str]:

@@ -21,7 +21,7 @@ from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
 from secretariat.features.invoices.routes import InvoiceRoute, SendInvoicesRoute
 from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt, ListedInvoice
-from secretariat.features.invoices.rules import format_undeliverable_invoice_warning
+from secretariat.features.invoices.rules import format_undeliverable_invoice_warning, group_by_invoice
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute
 from secretariat.features.ledger.rows.invoices import InvoiceRow
@@ -126,26 +126,23 @@ class InvoicesPage(ListPage[ListedInvoice]):
             service = self.context.opened.service(InvoicesService)
             act(
                 self.context,
-                lambda _progress: (service.debts(route.receivable_ids), service.invoices()),
-                on_done=lambda loaded: self._offer_invoices(*loaded),
+                lambda _progress: (service.debts_to_invoice(route.receivable_ids), service.invoices()),
+                on_done=lambda loaded: self._offer_invoices(route, *loaded),
                 owner=self,
             )
 
     @needs(Permission.MONEY)
-    def _offer_invoices(self, debts: Sequence[InvoicedDebt], book: InvoiceBook) -> None:
-        active = {row.receivable_id: row.id for row in book.rows if row.is_active}
-        uninvoiced = [debt for debt in debts if debt.id not in active]
-        offered = [debt for debt in uninvoiced if debt.is_invoiceable] or uninvoiced  # the service says why not
+    def _offer_invoices(self, route: InvoiceReceivablesRoute, debts: Sequence[InvoicedDebt], book: InvoiceBook) -> None:
+        offered = [debt for debt in debts if debt.is_invoiceable] or debts  # the service says why not
         if not offered:
-            for debt in debts[:1]:
-                self.select_row(active.get(debt.id, 0))
+            asked_ids = set(route.receivable_ids)
+            issued = (row.id for row in book.rows if row.is_active and asked_ids.intersection(row.receivable_ids))
+            self.select_row(next(issued, 0))
             return
 
         def on_issued(invoice_ids: tuple[int, ...]) -> None:
             self.select_row(invoice_ids[-1])
-            # A mailing has one letter per recipient, so the others are sent from the list.
-            if len({debt.party_id for debt in _list_addressed(offered)}) == len(invoice_ids):
-                _send_invoices(self.context, invoice_ids)
+            _send_invoices(self.context, invoice_ids)
 
         form = build_invoice_form(offered, book, self.context)
         self.pane.show_form(form, self.context.opened.service(InvoicesService).issue_invoices, on_issued)
@@ -186,9 +183,9 @@ class InvoiceMenu:
         if (book := self._book) is None:
             return []
         context, due_ids = self._context, {due.id for due in dues}
-        documents = [row for row in book.rows if row.receivable_id in due_ids]
+        documents = [row for row in book.rows if due_ids.intersection(row.receivable_ids)]
         active = [row for row in documents if row.is_active]
-        invoiced = {row.receivable_id for row in active}
+        invoiced = {due_id for row in active for due_id in row.receivable_ids}
         actions: list[DueMenuAction] = []
         if uninvoiced := [due for due in dues if due.called and not due.is_cancelled and due.id not in invoiced]:
             text = ngettext("Issue the invoice…", "Issue the {count} invoices of this list…", len(uninvoiced))
@@ -211,7 +208,14 @@ class InvoiceMenu:
     def _issue(self, dues: Sequence[DueRow], book: InvoiceBook) -> None:
         debts = [
             copy_fields(
-                InvoicedDebt, due, non_member=None, is_due=True, description="", amount=due.called, is_invoiceable=True
+                InvoicedDebt,
+                due,
+                non_member=None,
+                is_due=True,
+                event_id=None,
+                description="",
+                amount=due.called,
+                is_invoiceable=True,
             )
             for due in dues
         ]
@@ -260,8 +264,9 @@ def _print_invoice(owner: QWidget, context: UiContext, invoice: InvoiceRow, *, i
 
 
 def _list_addressed(offered: Sequence[InvoicedDebt]) -> Sequence[InvoicedDebt]:
-    """List the debts whose address need not be typed, or else the first one."""
-    return [debt for debt in offered if debt.non_member is None or debt.non_member.street] or offered[:1]
+    """List the debts whose address need not be typed, or else those of the first invoice."""
+    addressed = [debt for debt in offered if debt.non_member is None or debt.non_member.street]
+    return addressed or group_by_invoice(offered)[0]
 
 
 def _add_debtor_fields(form: FormWidget, details: DebtorDetails, territory: Territory, *, is_new: bool) -> None:
@@ -281,7 +286,8 @@ def _add_debtor_fields(form: FormWidget, details: DebtorDetails, territory: Terr
 def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, context: UiContext) -> SideForm:
     """Build the form that issues invoices, preselecting the tax of the last one alike."""
     form, debts = FormWidget(), _list_addressed(offered)
-    non_member = debts[0].non_member if len(debts) == 1 else None
+    count = len(group_by_invoice(debts))
+    non_member = debts[0].non_member if count == 1 else None
     if not book.has_seller_address:
         form.add_widget(label(_("The address of the association is missing."), "small", tone="warn", wrap=True))
         form.add_widget(button(_("Give the address"), on=lambda: context.go_to(IdentitySettingsRoute())))
@@ -295,7 +301,7 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, conte
         required=True,
         help=_("If in doubt, ask your accountant. The amount owed does not change: it includes the tax."),
     )
-    if len(debts) == 1:
+    if count == 1:
         form.add("order_reference", _("Order number"), QLineEdit(), help=_("Optional"))
     if non_member is not None:
         _add_debtor_fields(form, non_member, book.territory, is_new=debts[0].party_id is None)
@@ -313,11 +319,14 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, conte
     taxes.currentIndexChanged.connect(lambda _index: update_notices())
     update_notices()
     total = format_money(sum((debt.amount for debt in debts), ZERO), book.currency)
+    name = debts[0].name
+    if len(debts) > 1:
+        name += ", " + ngettext("{count} place", "{count} places", len(debts))
     sentence = ngettext(
         "{name}, {total}. The invoice gets its number now. Only a credit note can cancel it.",
         "{count} invoices, {total}. They get their numbers now. Only credit notes can cancel them.",
-        len(debts),
-        name=debts[0].name,
+        count,
+        name=name,
         total=total,
     )
 
@@ -327,9 +336,9 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, conte
         debtor = None if non_member is None else SaveDebtor(**asdict(non_member) | typed)
         return IssueInvoices(due_ids=tuple(debt.id for debt in debts), debtor=debtor, **own)
 
-    verb = ngettext("Issue the invoice", "Issue the invoices", len(debts))
+    verb = ngettext("Issue the invoice", "Issue the invoices", count)
     return SideForm(
-        _("Invoice") if len(debts) == 1 else _("Invoices"),
+        _("Invoice") if count == 1 else _("Invoices"),
         sentence,
         form,
         build_command,

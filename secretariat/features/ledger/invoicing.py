@@ -6,13 +6,15 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any
 
+from sqlalchemy import select
+
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.db.change_journal import RowChange
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import add_switch_hint, load_today
-from secretariat.features.ledger.models import Invoice, Receivable
+from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
 
 INVOICES_COUNTER = "dues.credit_invoices"
@@ -34,7 +36,8 @@ def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
 
 def check_invoices_preserved(_unit: WriteUnit, changes: Sequence[RowChange]) -> None:
     """Reject an undo or redo that would delete or recreate an invoice or credit note."""
-    if any(change.table == Invoice.__tablename__ and change.operation != "update" for change in changes):
+    tables = (Invoice.__tablename__, InvoiceItem.__tablename__)
+    if any(change.table in tables and change.operation != "update" for change in changes):
         raise NothingToUndoError(N_("A credit note cannot be deleted. Issue a new invoice."))
 
 
@@ -79,7 +82,11 @@ def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, today: dat
         "due_on": today,
         "reason": reason,
     }
-    return unit.add(Invoice(**Invoice.column_values(invoice) | overrides | {"cancels_id": invoice.id}))
+    note = unit.add(Invoice(**Invoice.column_values(invoice) | overrides | {"cancels_id": invoice.id}))
+    items = select(InvoiceItem).filter_by(invoice_id=invoice.id).order_by(InvoiceItem.id)
+    for item in unit.session.scalars(items).all():
+        unit.add(InvoiceItem(**InvoiceItem.column_values(item) | {"invoice_id": note.id}))
+    return note
 
 
 def take_invoice_number(unit: WriteUnit, series: str, today: date) -> str:

@@ -187,7 +187,7 @@ class ReceivableAdjustment(Record):
 
 
 class Invoice(Record):
-    """Store the invoice of a receivable, or a credit note that cancels one; never changed or deleted.
+    """Store an invoice, or a credit note that cancels one; never changed or deleted.
 
     ``particulars`` is a snapshot of the names, addresses, numbers and lines at the date of issue.
     """
@@ -200,7 +200,6 @@ class Invoice(Record):
     __extra__ = (UniqueConstraint("number"), UniqueConstraint("cancels_id"))
 
     number: Mapped[str]
-    receivable_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
     party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
     cancels_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"), default=None)
     issued_on: Mapped[date]
@@ -211,6 +210,19 @@ class Invoice(Record):
     order_reference: Mapped[str] = mapped_column(default="")
     reason: Mapped[str] = mapped_column(default="")
     particulars: Mapped[dict[str, Any]] = mapped_column(Json)
+
+
+class InvoiceItem(Record):
+    """Store a receivable's share of an invoice or of a credit note. Only places at one event share an invoice."""
+
+    __tablename__ = "invoice_item"
+    __caused_by__ = (Membership, MembershipState)
+    __extra__ = (UniqueConstraint("invoice_id", "receivable_id"),)
+
+    invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"))
+    receivable_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
+    net: Mapped[Decimal] = mapped_column(Cents)
+    tax: Mapped[Decimal] = mapped_column(Cents)
 
 
 class Transaction(Record):
@@ -387,6 +399,16 @@ PERSONAL_DATA_SPECS = (
         whose=(Invoice.party_id,),
         law=LegalRetention.VOUCHER,
         dated=Invoice.issued_on,
+    ),
+    PersonalDataSpec(
+        InvoiceItem,
+        N_("Invoice details"),
+        (
+            kept_column(Invoice.number, N_("Number")),
+            kept_column(Receivable.reference, N_("Reference")),
+            kept_column(InvoiceItem.net, N_("Sum")),
+        ),
+        whose=(InvoiceItem.invoice_id,),
     ),
     PersonalDataSpec(
         Transaction,

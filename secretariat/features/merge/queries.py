@@ -26,7 +26,15 @@ from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries import load_due_rows, load_invoice_rows
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
-from secretariat.features.ledger.models import Invoice, Payment, Receivable, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.models import (
+    Invoice,
+    InvoiceItem,
+    Payment,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+)
 from secretariat.features.ledger.queries.allocations import original_payment_id
 from secretariat.features.ledger.rules import LATEST, ZERO, ReceivableKind, TransactionKind
 from secretariat.features.mail.models import Message
@@ -374,9 +382,10 @@ def find_duplicate_dues(session: Session, kept_id: int, absorbed_id: int) -> tup
     """
     dues = load_due_rows(session, LATEST, Due.party_id.in_((kept_id, absorbed_id)), Due.cancelled_on.is_(None))
     invoices = {
-        row.receivable_id: row.number
+        due_id: row.number
         for row in load_invoice_rows(session, receivable_ids=[due.id for due in dues])
         if row.is_active
+        for due_id in row.receivable_ids
     }
     kept_dues, absorbed_dues = (
         {due.year: due for due in dues if due.party_id == id_} for id_ in (kept_id, absorbed_id)
@@ -641,7 +650,7 @@ class RevertibleMerge:
         self.row_changes = [
             change
             for change in all_changes
-            if not _is_insert(change, Invoice)
+            if not (_is_insert(change, Invoice) or _is_insert(change, InvoiceItem))
             and (is_open or change not in money_changes)
             and not (is_locked and change.table == ReceivableAdjustment.__tablename__)
             and not _is_in_final_meeting(session, change)

@@ -4,13 +4,10 @@ from __future__ import annotations
 
 import hashlib
 import json
-import sqlite3
-from contextlib import closing
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
-from secretariat.core.locale_formatting import format_money
 from tests.helpers.cli.runner import Run
 from tests.helpers.proofreading import extract_pdf_text
 
@@ -50,14 +47,3 @@ def test_an_invoice_is_issued_once_printed_and_cancelled(run: Run, demo: Path, t
     (note,) = run_json("invoices", "credit", invoice["number"], "--reason", "Erreur")
     assert [row["cancelled_by"] for row in run_json("invoices", "list")] == [note["number"], ""]
     assert run("--db", demo, "invoices", "credit", "FAC-1", "--reason", "?").code == 1
-
-
-def test_the_penalty_of_an_invoice_is_told_once_it_is_late(run: Run, demo: Path) -> None:
-    due = json.loads(run("--db", demo, "debts", "--json").out)[0]
-    (invoice,) = json.loads(run("--db", demo, "invoices", "issue", due["reference"], "--tax", "vat-20", "--json").out)
-    asked = ("--db", demo, "invoices", "penalty", invoice["number"], "--rate")
-    assert "en chiffres" in run(*asked, "dix").err
-    assert "en retard" in run(*asked, "10").err
-    with closing(sqlite3.connect(demo)) as file, file:
-        file.execute("UPDATE invoice SET due_on = date(due_on, '-365 days')")
-    assert format_money(Decimal(due["balance"]) / 10, "EUR") in run(*asked, "10,0").out

@@ -36,7 +36,7 @@ from secretariat.features.ledger.commands import (
     SaveTransaction,
     SplitDraft,
 )
-from secretariat.features.ledger.models import Invoice, ReceivableAdjustment, Split
+from secretariat.features.ledger.models import Invoice, InvoiceItem, ReceivableAdjustment, Split
 from secretariat.features.ledger.rows import TransactionFilter
 from secretariat.features.ledger.rules import (
     AccountingBasis,
@@ -242,7 +242,9 @@ def test_no_amount_and_no_day_of_any_table_moves_and_no_row_goes(app: Applicatio
         unit.add(ReceivableAdjustment(receivable_id=1, kind=AdjustmentKind.COMPLEMENT, amount=one, noted_on=JUNE))
         unit.add(Instalment(due_id=1, due_on=JUNE, amount=one, agreed_on=JUNE))
         amounts = {"net": one, "tax": one, "taxation": Taxation.VAT}
-        unit.add(Invoice(number="FAC", receivable_id=1, party_id=1, particulars={}, **dates, **amounts))
+        for number in ("FAC-1", "FAC-2"):
+            unit.add(Invoice(number=number, party_id=1, particulars={}, **dates, **amounts))
+        unit.add(InvoiceItem(invoice_id=2, receivable_id=1, net=one, tax=one))
     lock(app, clock)
     walked = 0
     for kind in LOCKED_TABLES:
@@ -253,7 +255,7 @@ def test_no_amount_and_no_day_of_any_table_moves_and_no_row_goes(app: Applicatio
                 with pytest.raises(PeriodLockedError), app.store.write("Changed") as unit:
                     setattr(unit.session.scalar(select(kind).order_by(kind.id)), column.name, value)
     assert walked > 20
-    for kind in (ReceivableAdjustment, Instalment, Invoice, Split):
+    for kind in (ReceivableAdjustment, Instalment, Invoice, InvoiceItem, Split):
         with pytest.raises(PeriodLockedError), app.store.write("Removed") as unit:
             unit.delete(unit.get(kind, 1))
 

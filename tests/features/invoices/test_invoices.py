@@ -28,7 +28,7 @@ from secretariat.features.events.commands.tickets import EditRegistration
 from secretariat.features.events.rows import RegistrationRow
 from secretariat.features.events.rules import EventKind
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
-from secretariat.features.invoices.rules import compute_late_penalty, compute_net_amounts
+from secretariat.features.invoices.rules import compute_net_amounts
 from secretariat.features.invoices.service import CannotInvoiceError, InvoicesService
 from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.invoicing import InvoiceImmutableError
@@ -97,12 +97,6 @@ def test_the_lines_add_up_to_the_net_of_the_whole(amounts: list[Decimal], taxati
     assert (sum(compute_net_amounts(amounts, nothing, taxation, euro)),) == compute_net_amounts(
         [sum(amounts)], nothing, taxation, euro
     )
-
-
-@pytest.mark.parametrize(("rate", "days", "penalty"), [("10", 30, "4.73"), ("12.15", 45, "8.63"), ("10", -3, "0")])
-def test_a_late_penalty_runs_by_the_day(rate: str, days: int, penalty: str) -> None:
-    """TV-COT-04."""
-    assert compute_late_penalty(Decimal(576), Decimal(rate), days, get_currency("EUR")) == Decimal(penalty)
 
 
 def test_an_invoice_states_all_that_the_law_asks(app: Application, members: dict[str, int]) -> None:

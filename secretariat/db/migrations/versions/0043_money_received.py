@@ -1,8 +1,35 @@
 """Add what the ledger needs to receive all money in one way."""
 
+import sqlalchemy as sa
+from alembic import op
+
 revision = "0043"
 down_revision = "0042"
 
 
 def upgrade() -> None:
-    pass
+    _add_invoice_items()
+
+
+def _add_invoice_items() -> None:
+    """Let an invoice cover several receivables. Each existing one gets a single item with its whole amount."""
+    identifier = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
+    op.create_table(
+        "invoice_item",
+        sa.Column("id", identifier, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("invoice_id", identifier, sa.ForeignKey("invoice.id"), nullable=False),
+        sa.Column("receivable_id", identifier, sa.ForeignKey("due.id"), nullable=False),
+        sa.Column("net", sa.BigInteger(), nullable=False),
+        sa.Column("tax", sa.BigInteger(), nullable=False),
+        sa.UniqueConstraint("invoice_id", "receivable_id", name="uq_invoice_item_invoice_id_receivable_id"),
+        sqlite_autoincrement=True,
+    )
+    op.create_index("ix_invoice_item_receivable_id", "invoice_item", ["receivable_id"])
+    op.execute(
+        "INSERT INTO invoice_item (version, invoice_id, receivable_id, net, tax)"
+        " SELECT 1, id, receivable_id, net, tax FROM invoice ORDER BY id"
+    )
+    op.drop_index("ix_invoice_receivable_id", "invoice")
+    with op.batch_alter_table("invoice", table_kwargs={"sqlite_autoincrement": True}) as batch:
+        batch.drop_column("receivable_id")

@@ -46,6 +46,7 @@ from secretariat.features.ledger.models import (
     DepositSlip,
     FinanceCategory,
     Invoice,
+    InvoiceItem,
     Payment,
     Receivable,
     Refund,
@@ -55,7 +56,7 @@ from secretariat.features.ledger.models import (
 )
 from secretariat.features.ledger.queries.accounts import load_category_rows, load_default_account_id
 from secretariat.features.ledger.queries.allocations import load_credits, original_payment_id, select_splits
-from secretariat.features.ledger.queries.invoices import is_credited
+from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules import (
     LATEST,
@@ -124,7 +125,7 @@ def load_matching_context(session: Session, since: date, today: date | None = No
         DepositSlip.id, DepositSlip.number, DepositSlip.paid_on, DepositSlip.amount, DepositSlip.cheque_count
     ).where(DepositSlip.booked_on >= early, is_unmatched())
     categories, accounts = load_counterparts(session)
-    invoiced = select(Invoice.receivable_id, Invoice.number).where(Invoice.cancels_id.is_(None), ~is_credited())
+    invoiced = select_invoiced(InvoiceItem.receivable_id, Invoice.number)
     invoices, strangers = dict(session.execute(invoiced).all()), dict[str, MatchableMember]()
     receivables = list(_iter_receivables(session, categories, invoices, strangers))
     covers: dict[int, list[int]] = {}

@@ -13,7 +13,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.features.closing.rows import AccountingEntry, JournalLine
 from secretariat.features.closing.rules.chart_of_accounts import JournalCode, LedgerAccount
 from secretariat.features.dues.models import Campaign, Due
-from secretariat.features.ledger.models import Account, FinanceCategory, Invoice, Receivable
+from secretariat.features.ledger.models import Account, FinanceCategory, Invoice, InvoiceItem, Receivable
 from secretariat.features.ledger.queries.accounts import load_account_balances, load_account_rows
 from secretariat.features.ledger.queries.entries import load_entries
 from secretariat.features.ledger.rules import ZERO, AccountingBasis, AccountKind, ReceivableKind
@@ -77,8 +77,8 @@ class JournalBuilder:
         others = others.where(Receivable.kind.not_in((ReceivableKind.DUE, ReceivableKind.CREDIT)))
         self._other_receivables = {row.id: row for row in session.execute(others)}
         self._invoices = defaultdict(list)
-        invoices = select(Invoice.receivable_id, Invoice.issued_on, Invoice.number, Invoice.cancels_id)
-        for invoice in session.execute(invoices.order_by(Invoice.id)):
+        invoices = select(InvoiceItem.receivable_id, Invoice.issued_on, Invoice.number, Invoice.cancels_id)
+        for invoice in session.execute(invoices.join_from(InvoiceItem, Invoice).order_by(Invoice.id)):
             self._invoices[invoice.receivable_id].append(invoice)
 
     def build(self, basis: AccountingBasis, span: AccountingPeriod) -> tuple[AccountingEntry, ...]:

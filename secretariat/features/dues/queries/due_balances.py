@@ -27,6 +27,7 @@ from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMI
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.ledger.models import (
     Invoice,
+    InvoiceItem,
     ReceivableAdjustment,
     Split,
     Transaction,
@@ -38,7 +39,7 @@ from secretariat.features.ledger.queries.allocations import (
     original_payment_id,
     select_splits,
 )
-from secretariat.features.ledger.queries.invoices import is_credited
+from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.rules import ZERO
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.members.models import Category, Membership, Party
@@ -294,5 +295,5 @@ def _build_due_subqueries() -> tuple[ColumnElement[Any], ...]:
     held_until = held.scalar_subquery()
     other = alias(Membership, "other")
     has_membership = exists().where(other.party_id == Due.party_id, other.state.not_in(ENDED))
-    is_current_invoice = (Invoice.receivable_id == Due.id, Invoice.cancels_id.is_(None), ~is_credited())
-    return reminded, held_until, has_membership, select(Invoice.number).where(*is_current_invoice).scalar_subquery()
+    invoice = select_invoiced(Invoice.number).where(InvoiceItem.receivable_id == Due.id)
+    return reminded, held_until, has_membership, invoice.scalar_subquery()

@@ -13,9 +13,9 @@ from secretariat.features.dues.models import Campaign, Due, Enrolment, Enrolment
 from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.reminder_schedule import CALL
-from secretariat.features.ledger.models import Invoice, Payment, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.models import Invoice, InvoiceItem, Payment, ReceivableAdjustment, Split, Transaction
 from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
-from secretariat.features.ledger.queries.invoices import is_credited
+from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.rules import ZERO, AdjustmentKind, PaymentReversal, TransactionKind
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules import MessageState
@@ -187,7 +187,7 @@ def load_enrollees_by_due(
 def load_due_states(session: Session, on: date, *conditions: ColumnElement[bool]) -> dict[int, DueState]:
     """Load by id the uncancelled dues that match conditions."""
     conditions = (*conditions, Due.cancelled_on.is_(None))
-    is_invoiced = exists().where(Invoice.receivable_id == Due.id, Invoice.cancels_id.is_(None), ~is_credited())
+    is_invoiced = select_invoiced(Invoice.id).where(InvoiceItem.receivable_id == Due.id).exists()
     has_call_letter = exists().where(
         Message.party_id == Due.party_id,
         Message.state != MessageState.WITHDRAWN,

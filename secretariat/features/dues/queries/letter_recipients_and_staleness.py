@@ -42,6 +42,7 @@ from secretariat.features.dues.rules.reminder_schedule import (
 )
 from secretariat.features.ledger.models import (
     Invoice,
+    InvoiceItem,
     Payment,
     Receivable,
     Refund,
@@ -54,7 +55,7 @@ from secretariat.features.ledger.queries.allocations import (
     load_allocations,
     select_splits,
 )
-from secretariat.features.ledger.queries.invoices import is_credited
+from secretariat.features.ledger.queries.invoices import is_credited, select_invoiced
 from secretariat.features.ledger.rules import (
     PaymentReversal,
     TransactionKind,
@@ -264,8 +265,7 @@ def load_payment_request_ids(session: Session, people: Iterable[Debtor]) -> dict
         .join(Mailing, (Mailing.kind == CALL) & (Mailing.about_id == Due.campaign_id))
         .join(Message, (Message.mailing_id == Mailing.id) & (Message.party_id == Due.party_id))
     )
-    invoices = select(Invoice.receivable_id, Message.id).join(Message, Message.paper == Invoice.number)
-    invoices = invoices.where(Invoice.cancels_id.is_(None), ~is_credited())
+    invoices = select_invoiced(InvoiceItem.receivable_id, Message.id).join(Message, Message.paper == Invoice.number)
     sent = (session.execute(query.where(*reached).order_by(Message.id)) for query in (calls, invoices))
     latest: dict[int, int] = {due_id: message_id for rows in sent for due_id, message_id in rows}
     by_party = {

@@ -23,7 +23,7 @@ from secretariat.features.dues.rules.headcount_corrections import compute_tax_ch
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.service.allocations import apply_credit
 from secretariat.features.ledger.invoicing import credit_active_invoice
-from secretariat.features.ledger.models import Invoice, ReceivableAdjustment, Split
+from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
 from secretariat.features.ledger.mutations import reallocate, reassign_to_party
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import load_allocations, load_credits, load_held_amounts
@@ -196,7 +196,7 @@ def can_delete_due(session: Session, due: Due) -> bool:
     """Return whether a due left no trace: it was never called, paid or invoiced, and its date is not locked."""
     if due.origin is DuesOrigin.CALL or due.called_on < load_first_unlocked_date(session):
         return False
-    traces = (select(kind.id).where(kind.receivable_id == due.id) for kind in (Split, Invoice))
+    traces = (select(kind.id).where(kind.receivable_id == due.id) for kind in (Split, InvoiceItem))
     return not any(session.scalar(query.limit(1)) for query in traces)
 
 

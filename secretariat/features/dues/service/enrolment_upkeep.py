@@ -14,7 +14,7 @@ from secretariat.features.dues.rules.pricing import put_holder_first
 from secretariat.features.dues.service.due_adjustment_and_collection import merge_dues
 from secretariat.features.dues.service.due_changes import can_delete_due, delete_enrolment, set_holder, withdraw_due
 from secretariat.features.dues.service.repricing import Repricing, keep_protected
-from secretariat.features.ledger.models import Invoice, ReceivableAdjustment, Split
+from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
 from secretariat.features.ledger.queries.allocations import original_payment_id
 from secretariat.features.members.models import Category
 
@@ -25,7 +25,7 @@ def end_unpaid_enrolments(unit: WriteUnit) -> None:
     is_since = original_payment_id() >= func.coalesce(Enrolment.payment_id, 0)
     is_paid = select_received(Split.receivable_id).where(Split.receivable_id == Due.id, is_since).exists()
     is_changed = exists().where(ReceivableAdjustment.receivable_id == Due.id, ~ReceivableAdjustment.is_automatic)
-    is_invoiced = exists().where(Invoice.receivable_id == Due.id)
+    is_invoiced = exists().where(InvoiceItem.receivable_id == Due.id)
     was_paid = exists().where(Split.receivable_id == Due.id) | (Due.amount > 0)
     query = select(Enrolment).join(Due, Due.id == Enrolment.due_id)
     query = query.where(Enrolment.is_from_payment, Due.cancelled_on.is_(None), was_paid)

@@ -18,7 +18,14 @@ from secretariat.features.association.queries import (
     load_member_kind,
     load_year_starting_in,
 )
-from secretariat.features.ledger.models import Invoice, Receivable, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.models import (
+    Invoice,
+    InvoiceItem,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+)
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import select_splits
 from secretariat.features.ledger.rules import (
@@ -115,7 +122,7 @@ def _is_active_between(first_on: date, last_on: date) -> ColumnElement[bool]:
     sources = (
         select_splits(Split.receivable_id).where(Transaction.booked_on.between(first_on, last_on)),
         select(ReceivableAdjustment.receivable_id).where(ReceivableAdjustment.noted_on.between(first_on, last_on)),
-        select(Invoice.receivable_id).where(Invoice.issued_on.between(first_on, last_on)),
+        select(InvoiceItem.receivable_id).join(Invoice).where(Invoice.issued_on.between(first_on, last_on)),
     )
     return or_(
         *(day.between(first_on, last_on) for day in days),
@@ -158,9 +165,14 @@ def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dic
         change = AmountChange(row.noted_on, row.amount, row.kind is AdjustmentKind.VAT, is_waiver)
         receivables[row.receivable_id].changes.append(change)
     invoices = select(
-        Invoice.receivable_id, Invoice.issued_on, Invoice.number, Invoice.net, Invoice.tax, Invoice.cancels_id
-    )
-    invoices = invoices.join(Receivable, Receivable.id == Invoice.receivable_id).where(*conditions)
+        InvoiceItem.receivable_id,
+        Invoice.issued_on,
+        Invoice.number,
+        InvoiceItem.net,
+        InvoiceItem.tax,
+        Invoice.cancels_id,
+    ).join_from(InvoiceItem, Invoice)
+    invoices = invoices.join(Receivable, Receivable.id == InvoiceItem.receivable_id).where(*conditions)
     for receivable_id, on, number, net, tax, cancels_id in session.execute(invoices.order_by(Invoice.id)):
         receivables[receivable_id].invoices.append(InvoiceIssue(on, number, None if cancels_id else tax, net + tax))
     return receivables

@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from datetime import date
 from decimal import Decimal
+from typing import Any
 
-from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import alias
-from secretariat.features.ledger.models import Invoice, Receivable
+from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable
 from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules import ReceivableKind
 
@@ -21,6 +22,11 @@ def is_credited() -> ColumnElement[bool]:
     return exists().where(alias(Invoice, "later").cancels_id == Invoice.id)
 
 
+def select_invoiced(*columns: Any) -> Select[Any]:
+    """Select columns of the invoices in force, joined to their items."""
+    return select(*columns).join_from(InvoiceItem, Invoice).where(Invoice.cancels_id.is_(None), ~is_credited())
+
+
 def build_due_date(on: date) -> ColumnElement[date]:
     """Build the SQL for a receivable's due date as of a date: that of its invoice in force, if later.
 
@@ -28,7 +34,8 @@ def build_due_date(on: date) -> ColumnElement[date]:
     """
     note = alias(Invoice, "later")
     invoiced = select(func.max(Invoice.due_on)).where(
-        Invoice.receivable_id == Receivable.id,
+        InvoiceItem.receivable_id == Receivable.id,
+        InvoiceItem.invoice_id == Invoice.id,
         Receivable.kind != ReceivableKind.DUE,
         Invoice.cancels_id.is_(None),
         Invoice.issued_on <= on,
@@ -43,18 +50,28 @@ def load_invoice_rows(
 ) -> tuple[InvoiceRow, ...]:
     """Load invoices and credit notes in order of issue, optionally filtered by id or by receivable."""
     earlier, later = alias(Invoice, "earlier"), alias(Invoice, "later")
-    filters = ((Invoice.id, ids), (Invoice.receivable_id, receivable_ids))
+    conditions = []
+    if ids is not None:
+        conditions.append(Invoice.id.in_(ids))
+    if receivable_ids is not None:
+        covering = select(InvoiceItem.invoice_id).where(InvoiceItem.receivable_id.in_(receivable_ids))
+        conditions.append(Invoice.id.in_(covering.correlate(None)))
     query = (
-        select(Invoice, earlier.number, earlier.issued_on, later.number)
+        select(Invoice, earlier.number, earlier.issued_on, later.number, InvoiceItem.receivable_id)
+        .join(InvoiceItem, InvoiceItem.invoice_id == Invoice.id)
         .outerjoin(earlier, earlier.id == Invoice.cancels_id)
         .outerjoin(later, later.cancels_id == Invoice.id)
-        .where(*(column.in_(values) for column, values in filters if values is not None))
-        .order_by(Invoice.id)
+        .where(*conditions)
+        .order_by(Invoice.id, InvoiceItem.id)
     )
+    covered: dict[tuple[Any, ...], list[int]] = {}
+    for *header, receivable_id in session.execute(query):
+        covered.setdefault(tuple(header), []).append(receivable_id)
     return tuple(
         copy_fields(
             InvoiceRow,
             invoice,
+            receivable_ids=tuple(covered_ids),
             name=invoice.particulars["name"],
             parties=tuple(map(tuple, invoice.particulars["parties"])),
             lines=tuple((text, Decimal(amount)) for text, amount in invoice.particulars["lines"]),
@@ -64,7 +81,7 @@ def load_invoice_rows(
             traders=tuple(invoice.particulars.get("traders", ())),
             received=_parse_received(invoice.particulars.get("received")),
         )
-        for invoice, cancels, day, credited in session.execute(query)
+        for (invoice, cancels, day, credited), covered_ids in covered.items()
     )
 
 

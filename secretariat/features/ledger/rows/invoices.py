@@ -17,7 +17,7 @@ class InvoiceRow:
 
     id: int
     number: str
-    receivable_id: int
+    receivable_ids: tuple[int, ...]
     party_id: int
     name: str
     parties: tuple[tuple[str, str], ...]

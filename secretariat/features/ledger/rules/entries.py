@@ -111,7 +111,7 @@ class AmountChange(NamedTuple):
 
 
 class InvoiceIssue(NamedTuple):
-    """Hold an invoice's date, number, tax and total; ``tax`` is None for a credit note."""
+    """Hold an invoice's date and number, and one receivable's tax and total; ``tax`` is None for a credit note."""
 
     on: date
     number: str
