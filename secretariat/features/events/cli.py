@@ -57,7 +57,7 @@ def import_participants(context: CommandContext, arguments: Any) -> None:
     Lines that need a choice by the user are reported and skipped.
     """
     from secretariat.features.events.commands.tickets import ImportParticipants
-    from secretariat.features.events.letter_templates import format_wrong_event_warning
+    from secretariat.features.events.letter_templates import format_import_warnings
     from secretariat.features.events.rules.participant_import import planned_action_labels
     from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
     from secretariat.features.events.rules.participant_import.plan_types import (
@@ -76,7 +76,7 @@ def import_participants(context: CommandContext, arguments: Any) -> None:
         preview = tickets.preview_import(request)
     if not preview.context.lines:
         raise UserError(N_("No name was found in this list. Write one name per line."))
-    if doubt := format_wrong_event_warning(preview):
+    if doubt := format_import_warnings(preview):
         echo_error(doubt)
     result = None if arguments.dry_run else tickets.import_participants(request)
     planned, promoted = (

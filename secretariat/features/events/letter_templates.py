@@ -76,6 +76,17 @@ THANKS = TemplateType(name="thanks", label=N_("Thanks"), fields=_FIELDS, placeho
 TEMPLATES = (INVITATION, REGISTRATION, REMINDER, CHANGE, THANKS)
 
 
+def format_import_warnings(preview: ParticipantImportDetail) -> str:
+    """Return what the user should check before importing a participant list; empty if nothing."""
+    money = ""
+    if preview.unread_money:
+        money = _(
+            "The column “{column}” was not understood: its amounts are not recorded as payments. Check the columns.",
+            column=preview.unread_money,
+        )
+    return f"{format_wrong_event_warning(preview)} {money}".strip()
+
+
 def format_wrong_event_warning(preview: ParticipantImportDetail) -> str:
     """Return a warning if an imported participant list seems to be for another event; else empty."""
     if preview.elsewhere:

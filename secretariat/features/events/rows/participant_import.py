@@ -20,6 +20,7 @@ class ParticipantImportDetail:
     context: ParticipantImportContext
     elsewhere: str = ""  # the title of another event that has tickets of this list already
     named_event: EventRow | None = None  # another event, which the file names
+    unread_money: str = ""  # the header of a column about money that was not understood
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

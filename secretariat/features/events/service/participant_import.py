@@ -30,6 +30,7 @@ from secretariat.features.events.rows.participant_import import ParticipantImpor
 from secretariat.features.events.rules import EventState, RegistrationState
 from secretariat.features.events.rules.participant_import.columns import (
     detect_participant_columns,
+    find_unread_money,
     restore_first_data_row,
 )
 from secretariat.features.events.rules.participant_import.event_hints import (
@@ -155,6 +156,7 @@ class ParticipantImportActions(BaseService):
                 context=context,
                 named_event=self._find_better_event(unit, command.file, row) if command.file else None,
                 elsewhere=find_event_with_same_tickets(session, row.id, context),
+                unread_money=find_unread_money(command.file.table, command.file.held) if command.file else "",
             )
 
     @pause_gc()

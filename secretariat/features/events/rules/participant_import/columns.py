@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import islice
@@ -9,6 +10,7 @@ from typing import NamedTuple
 
 from secretariat.core.i18n import _
 from secretariat.core.name_recognition import is_first_name, is_person_name
+from secretariat.core.text_normalization import split_words
 from secretariat.features.events.rules.participant_import.deciding_values import (
     Participation,
     are_known_statuses,
@@ -32,6 +34,9 @@ IDENTIFYING_COLUMNS = frozenset(
 """A list needs one of these columns to identify its participants."""
 
 _DECIDING_COLUMNS = frozenset({ParticipantColumn.ATTENDS, ParticipantColumn.QUANTITY, ParticipantColumn.COMPANIONS})
+_PRICE_HEADERS = frozenset({"prix", "prixttc", "prixunitaire", "price", "montant", "montantttc", "amount"})
+_MONEY_WORDS = frozenset({"prix", "price", "montant", "amount", "somme", "ttc", "paye", "paid", "paiement", "payment"})
+_AMOUNT = re.compile(r"-?[€ ]*\d[\d\s.,]*(?:€|eur)?|gratuit|free", re.IGNORECASE)
 _FIELDS = (*PARTICIPANT_FIELDS, SITE_FIELD, STATUS_LIKE_FIELD)
 
 
@@ -59,7 +64,38 @@ def detect_participant_columns(table: ParsedTable) -> ParticipantColumns:
         if any(_is_yes(row.cells[index]) and not _is_yes(row.cells[answer]) for row in table.rows for index in rivals):
             doubtful.add(answer)
     doubtful |= _assign_unread_statuses(roles, matches, rows)
+    _assign_price(roles, headers, table)
     return ParticipantColumns(tuple(roles), _identifies_people(matches), tuple(sorted(doubtful)))
+
+
+def _assign_price(roles: list[ParticipantColumn], headers: Sequence[str], table: ParsedTable) -> None:
+    """Read a bare « Prix » as the price of tickets that have an order or a status, and no other amount.
+
+    Beside a column of amounts paid, it would hide the partial payments.
+    """
+    has_amount = ParticipantColumn.AMOUNT in roles or ParticipantColumn.PAID in roles
+    if has_amount or {ParticipantColumn.ORDER, ParticipantColumn.STATUS}.isdisjoint(roles):
+        return
+    for index, header in enumerate(headers):
+        cells = (row.cells[index] for row in table.rows if row.cells[index])
+        if normalize_header(header) in _PRICE_HEADERS and all(map(_AMOUNT.fullmatch, cells)):
+            roles[index] = ParticipantColumn.AMOUNT
+            return
+
+
+def find_unread_money(table: ParsedTable, roles: Sequence[ParticipantColumn]) -> str:
+    """Return the header of a column about money in a table that gives no payment otherwise; else an empty string."""
+    if ParticipantColumn.PAID in roles or {ParticipantColumn.AMOUNT, ParticipantColumn.ORDER} <= set(roles):
+        return ""
+    for index, header in enumerate(table.headers):
+        is_about_money = "€" in header or not _MONEY_WORDS.isdisjoint(split_words(header))
+        if (
+            is_about_money
+            and roles[index] is ParticipantColumn.QUESTION
+            and any(row.cells[index] for row in table.rows)
+        ):
+            return header
+    return ""
 
 
 def _assign_unread_statuses(

@@ -124,6 +124,12 @@ def read_participation(cell: str) -> Participation | None:
     return max(meanings, key=list(Participation).index)
 
 
+def is_paid_status(cell: str) -> bool:
+    """Return whether a status says that the ticket is paid, such as « Payé », unlike « Confirmé » or « Non payé »."""
+    is_coming = read_participation(cell) in (Participation.COMING, Participation.CAME)
+    return is_coming and bool(re.search(rf"\b(?:{_PAID})\b", normalize_value(cell)))
+
+
 def is_worded_answer(cell: str) -> bool:
     """Return whether a cell says by itself who comes, such as « Présente », unlike « Oui »."""
     return bool(_WORDED_ANSWER.search(normalize_value(cell)) and read_participation(cell))

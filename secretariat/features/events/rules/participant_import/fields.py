@@ -94,7 +94,7 @@ PARTICIPANT_FIELDS: tuple[ImportField, ...] = (
         ParticipantColumn.ORGANISATION,
         "entreprise, nom entreprise, societe, nom societe, organisme, organisation, structure, nom structure, "
         "entreprise organisme, entreprise structure, etablissement, employeur, company, company name, organization, "
-        "raison sociale",
+        "raison sociale, entreprise participant, societe participant, attendee company",
     ),
     _declare(
         ParticipantColumn.EMAIL,
@@ -127,7 +127,7 @@ PARTICIPANT_FIELDS: tuple[ImportField, ...] = (
     _declare(
         ParticipantColumn.TARIFF,
         "tarif, ticket type, type billet, formule",
-        vague_headers=("billet",),
+        vague_headers=("billet", "produit", "product"),
         shape=lambda cell: not cell.startswith("http"),
     ),
     _declare(
@@ -147,7 +147,8 @@ PARTICIPANT_FIELDS: tuple[ImportField, ...] = (
     ),
     _declare(
         ParticipantColumn.ORDER,
-        "reference commande, order, order id, order no, n commande, no commande, numero commande",
+        "reference commande, order, order id, order no, n commande, no commande, numero commande, code commande, "
+        "order code, order number",
     ),
     _declare(
         ParticipantColumn.STATUS,
@@ -222,7 +223,7 @@ SITE_FIELD = ImportField(
     headers=(
         *("price tier", "ticket tier", "group", "currency", "devise", "tax paid", "affiliate", "id", "heure debut"),
         *("civilite", "prefix", "suffix", "prix a payer", "reste", "reste a payer", "inscrit par", "attestation"),
-        *("recu", "numero recu", "billet", "mode inscription"),
+        *("recu", "numero recu", "billet", "mode inscription", "secret", "secret billet", "ticket secret"),
     ),
     keywords=_split("homes billing shipping works purchaser seating events eventbrite"),  # « homes » is a whole word
     is_strict=True,

@@ -27,6 +27,7 @@ from secretariat.features.events.rules.participant_import.deciding_values import
     PLACE_CHOICES,
     Participation,
     build_flag_choices,
+    is_paid_status,
     is_waiting_list,
     read_count,
 )
@@ -296,6 +297,8 @@ class _ParticipantTableReader:
         is_part = any(word.startswith(("partiel", "partial")) for word in split_words(status))
         is_disputed = Participation.DISPUTED in meanings
         is_marked_paid = choices.get(ParticipantColumn.PAID) == PAID.key
+        if not cell(ParticipantColumn.PAID):
+            is_marked_paid = any(is_paid_status(cell(role)) for role in _ANSWER_COLUMNS)
         is_owed = is_disputed or Participation.UNPAID in meanings
         return ParticipantLine(
             id=str(row.line),

@@ -19,7 +19,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
-from secretariat.features.events.letter_templates import REGISTRATION, format_wrong_event_warning
+from secretariat.features.events.letter_templates import REGISTRATION, format_import_warnings
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail, ParticipantImportResult
 from secretariat.features.events.rules import EventState
@@ -403,7 +403,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
             warnings.insert(
                 0, _("Your role cannot record payments. {name} can import this file again to add them.", name=name)
             )
-        self.show_problem(" ".join(filter(None, (*warnings, format_wrong_event_warning(detail)))), "warn")
+        self.show_problem(" ".join(filter(None, (*warnings, format_import_warnings(detail)))), "warn")
         self.show_event_heading(detail, command.file)
         if not self.is_of_file:
             self._ranks = {match.line.id: index for index, match in enumerate(detail.context.lines)}

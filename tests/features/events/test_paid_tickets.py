@@ -1,0 +1,44 @@
+"""A ticket that a file marks as paid is paid, and money that is not understood is reported."""
+
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.features.events.commands.tickets import ImportParticipants
+from tests.helpers.services.tickets_sample import prepare_workshop, write_ticket_file
+
+pytestmark = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+
+
+def read(app: Application, folder: Path, *lines: str) -> ImportParticipants:
+    file = app.tickets.read_participant_file(write_ticket_file(folder, *lines))
+    return ImportParticipants(event_id=prepare_workshop(app), file=file)
+
+
+def test_paid_tickets_of_another_site_are_paid_once(app: Application, tmp_path: Path) -> None:
+    command = read(
+        app,
+        tmp_path,
+        "Nom du participant;Entreprise du participant;Code de commande;Statut;Produit;Prix;Secret du billet",
+        "Inès Quillon;Zwingli;Q7XYP;Payé;Soirée;35.00;k3j4",
+        "Ugo Wolff;Zwingli;R8ZZA;Non payé;Soirée;35.00;m5n6",
+    )
+    for _attempt in range(2):
+        app.tickets.import_participants(command)
+    rows = app.events.registrations(command.event_id)
+    assert [(row.paid, row.left, row.organisation_name, dict(row.options)) for row in rows] == [
+        (35, 0, "Zwingli", {}),
+        (0, 35, "Zwingli", {}),
+    ]
+
+
+def test_a_status_alone_says_that_a_place_is_paid(app: Application, tmp_path: Path) -> None:
+    command = read(app, tmp_path, "Nom;Statut", "Inès Quillon;Payé", "Ugo Wolff;Non payé", "Xiu Zwingli;Confirmé")
+    app.tickets.import_participants(command)
+    assert [row.paid for row in app.events.registrations(command.event_id)] == [90, 0, 0]
+
+
+def test_money_that_is_not_understood_is_reported(app: Application, tmp_path: Path) -> None:
+    command = read(app, tmp_path, "Nom;Somme perçue TTC;Âge", "Inès Quillon;35,00;41")
+    assert app.tickets.preview_import(command).unread_money == "Somme perçue TTC"
