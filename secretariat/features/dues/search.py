@@ -118,7 +118,7 @@ def load_overdue_details(app: Application) -> dict[Route, str]:
         earlier = debts.earlier_balances
         owing = []
         for row in debts.rows:
-            if owed := sum((due.balance for due in row.dues if due.id not in earlier), ZERO):
+            if owed := sum((due.unpaid for due in row.dues if due.id not in earlier), ZERO):
                 owing.append(replace(row, owed=owed))
         unpaid = describe(owing, "" if earlier else _("Nobody owes dues"), is_late=False)
         if earlier:

@@ -18,6 +18,7 @@ class MemberStatus(enum.StrEnum):
     """List the values of the « Statut » column."""
 
     UP_TO_DATE = "up_to_date"
+    CHEQUES_HELD = "cheques_held"
     PARTLY = "partly"
     DUE = "due"
     LATE = "late"
@@ -37,6 +38,7 @@ class MemberStatus(enum.StrEnum):
 
 STATUS_LABELS: Mapping[MemberStatus, str] = {
     MemberStatus.UP_TO_DATE: N_("Up to date"),
+    MemberStatus.CHEQUES_HELD: N_("Cheques handed in"),
     MemberStatus.PARTLY: N_("Partly paid"),
     MemberStatus.DUE: N_("To pay"),
     MemberStatus.LATE: N_("Late"),

@@ -33,6 +33,7 @@ class SharedDue(NamedTuple):
     called: Decimal
     balance: Decimal
     holder_id: int
+    held: Decimal = Decimal(0)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -68,6 +69,7 @@ class MemberRow:
     called: Decimal
     paid: Decimal
     balance: Decimal
+    held: Decimal = Decimal(0)  # cheques kept for later, which are in neither ``paid`` nor ``balance``
     category_id: int
     category: str
     college_id: int | None
@@ -129,7 +131,7 @@ class MemberRow:
     def own_paid(self) -> Decimal:
         """Return ``paid`` without the dues that another member holds."""
         others = (due for due in self.shared_dues if due.holder_id != self.id and due.called)
-        return self.paid - sum(due.called - due.balance for due in others)
+        return self.paid - sum(due.called - due.balance - due.held for due in others)
 
     @property
     def own_balance(self) -> Decimal:
@@ -139,7 +141,7 @@ class MemberRow:
     @property
     def owes_other_years(self) -> bool:
         """Return whether the balance exceeds the unpaid part of the current year's dues."""
-        return self.balance > self.called - self.paid
+        return self.balance > 0 and self.balance + self.held > self.called - self.paid
 
     @property
     def is_undated(self) -> bool:

@@ -24,6 +24,10 @@ from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.permissions import needs
 
 
+def _format_label(row: ReceivableRow) -> str:
+    return join_details(row.label, _("Cheques handed in") if row.is_covered_by_cheques else "")
+
+
 class ReceivablesList(BookList[ReceivableRow]):
     title = N_("To receive and to pay")
 
@@ -70,7 +74,7 @@ class ReceivablesList(BookList[ReceivableRow]):
 
     def add_columns(self, columns: Columns[ReceivableRow]) -> None:
         columns.add_name("name", _("Name"), lambda row: row.name, width=180, min_width=110)
-        columns.add_text("label", pgettext("book", "Label"), lambda row: row.label, width=200, min_width=100, stretch=4)
+        columns.add_text("label", pgettext("book", "Label"), _format_label, width=200, min_width=100, stretch=4)
         columns.add_text("category", _("Category"), lambda row: row.category, width=150, min_width=80, stretch=2)
         columns.add_date("due_on", _("Payment deadline"), lambda row: row.due_on, width=112)
         for sign, key, title in ((1, "in", pgettext("book", "To receive")), (-1, "out", pgettext("book", "To pay"))):
@@ -93,6 +97,7 @@ class ReceivablesList(BookList[ReceivableRow]):
             _("Owed by") if row.amount > 0 else _("Owed to"): row.name,
             _("Amount"): self.format_amount(abs(row.amount)),
             _("Paid already"): self.format_amount(abs(row.paid)) if row.paid else "",
+            _("Cheques handed in"): self.format_amount(row.held) if row.held else "",
             _("Category"): row.category,
         }
         return RecordSummary(row.label, [format_short_date(row.called_on), row.reference], sections)

@@ -42,6 +42,7 @@ def load_default_year(session: Session, on: date) -> int:
 def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
     """Sum the called, collected, upcoming and overdue amounts of dues, ignoring cancelled ones."""
     called = collected = to_come = late = ZERO
+    held = ZERO
     called_count = settled_count = to_come_count = late_count = partly_count = 0
     overdue = DuesStatus.LATE  # looked up once
     for row in rows:
@@ -49,8 +50,9 @@ def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
             continue
         called += row.called
         collected += row.paid
+        held += row.held
         called_count += 1
-        partly_count += row.paid > ZERO and row.balance > ZERO
+        partly_count += row.paid > ZERO and row.unpaid > ZERO
         if row.standing is overdue:
             late += row.overdue
             to_come += row.balance - row.overdue
@@ -66,6 +68,7 @@ def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
         to_come=DuesTotal(amount=to_come, count=to_come_count),
         late=DuesTotal(amount=late, count=late_count),
         partly_count=partly_count,
+        held=held,
     )
 
 

@@ -129,6 +129,7 @@ def load_due_rows(
             Due.reason,
             _select_call_sent_on(),
             ledger.paid,
+            ledger.held,
             ledger.last_paid_on,
             reminded,
             held_until,
@@ -180,6 +181,7 @@ def load_due_rows(
         reason,
         sent_on,
         received,
+        cheques_total,
         last_paid_on,
         reminded_on,
         kept_until,
@@ -193,7 +195,8 @@ def load_due_rows(
         is_cancelled = cancelled_on is not None and cancelled_on <= on
         lines, parts = changes.get(id_, ()), instalments.get(id_, ())
         balance = ZERO if is_cancelled else amount - received
-        term = find_next_due_date(parts, balance, due_on)
+        held = min(cheques_total, balance) if balance > 0 else ZERO
+        term = find_next_due_date(parts, balance - held, due_on)
         last_day = get_last_day_to_pay(due_on, origin)
         others = covered.get(id_, ())
         rows.append(
@@ -215,7 +218,8 @@ def load_due_rows(
                 called=amount,
                 paid=received,
                 balance=balance,
-                overdue=compute_overdue_amount(parts, balance, last_day, on),
+                held=held,
+                overdue=compute_overdue_amount(parts, balance - held, last_day, on),
                 starts_on=starts_on,
                 ends_on=ends_on,
                 called_on=called_on,
@@ -223,7 +227,7 @@ def load_due_rows(
                 instalments=parts,
                 standing=DuesStatus.EXEMPT
                 if is_cancelled
-                else compute_single_due_status(amount, received, term if parts else last_day, on),
+                else compute_single_due_status(amount, received, term if parts else last_day, on, held),
                 last_paid_on=last_paid_on,
                 last_sent_on=sent_on,
                 awaits_call=origin is DuesOrigin.UNCALLED and sent_on is None,

@@ -86,7 +86,7 @@ def _add_renewals(session: Session, on: date, results: dict[int, DuesStatusResul
     later_ids = load_later_joiner_ids(session, terms.year) if is_club else ()
     for party_id in party_ids:
         result = results[party_id]
-        if party_id in later_ids and not result.balance:
+        if party_id in later_ids and not result.unpaid:
             reason: Reason = (N_("enrolled for the next season"), {})
             results[party_id] = replace(result, standing=DuesStatus.NEXT_SEASON, reason=reason)
         # Where dues are called, an honorary member has nothing to renew.
@@ -94,9 +94,9 @@ def _add_renewals(session: Session, on: date, results: dict[int, DuesStatusResul
             amount, starts_on, label = expected[party_id]
             has_missed = amount > 0 and on > max(terms.last_day_to_pay or date.max, starts_on)
             result = replace(result, renewal=amount, has_missed_renewal=has_missed)
-            if not result.balance:
+            if not result.unpaid:
                 result = replace(result, standing=DuesStatus.TO_RENEW)
-            if not result.balance or (has_missed and result.standing.is_up_to_date):
+            if not result.unpaid or (has_missed and result.standing.is_up_to_date):
                 result = replace(result, reason=(N_("not renewed for {year}"), {"year": label}))
             results[party_id] = result
 
@@ -112,8 +112,8 @@ def _load_relevant_dues(session: Session, on: date, party_ids: Collection[int] |
     for party_id, due_id, *values, origin, _is_shared, _has_plans in rows:
         values[3] = get_last_day_to_pay(values[3], origin)
         if due_id in instalments:
-            _year, amount, _called_on, due_on, _starts_on, _ends_on, paid, _label = values
-            values[3] = find_next_due_date(instalments[due_id], amount - paid, due_on)
+            _year, amount, _called_on, due_on, _starts_on, _ends_on, paid, _label, held = values
+            values[3] = find_next_due_date(instalments[due_id], amount - paid - held, due_on)
         dues[party_id] = (*dues.get(party_id, ()), tuple(values))
         for member in covered.get(due_id, ()):
             dues[member.party_id] = (*dues.get(member.party_id, ()), tuple(values))
@@ -185,6 +185,7 @@ def _select_relevant_dues(on: date, *conditions: ColumnElement[bool]) -> Select[
             Due.ends_on,
             ledger.paid,
             Campaign.label,
+            ledger.held,
             Due.origin,
             is_shared_due(),
             exists(select(Instalment.id)),

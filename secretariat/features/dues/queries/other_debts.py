@@ -40,9 +40,18 @@ def load_other_debts(
 ) -> tuple[DueRow, ...]:
     """Load the debts that are unpaid as of a date, and those with the ids ``settled``, oldest first."""
     ledger = BalanceSql(Receivable, on, is_other_debt(), *conditions)
-    held = select_splits(func.max(Transaction.deposit_from)).where(Split.receivable_id == Receivable.id, is_held())
+    last_cheque = select_splits(func.max(Transaction.deposit_from)).where(
+        Split.receivable_id == Receivable.id, is_held()
+    )
     number = select(func.max(Membership.number)).where(Membership.party_id == Receivable.party_id)
-    columns = (ledger.amount, ledger.paid, ledger.last_paid_on, held.scalar_subquery(), number.scalar_subquery())
+    columns = (
+        ledger.amount,
+        ledger.paid,
+        ledger.held,
+        ledger.last_paid_on,
+        last_cheque.scalar_subquery(),
+        number.scalar_subquery(),
+    )
     due_date = build_due_date(on).label("pay_by")
     query = (
         ledger.select(Receivable, Party.name, Party.sort_key, due_date, *columns)
@@ -53,7 +62,8 @@ def load_other_debts(
     )
     rows, stand_in_ids = [], dict[str, int]()
     for row in session.execute(query):
-        debt, party_name, sort_key, due_on, amount, paid, last_paid_on, kept_until, member_number = row
+        debt, party_name, sort_key, due_on, amount, paid, cheques_total, last_paid_on, kept_until, member_number = row
+        held = min(cheques_total, max(amount - paid, ZERO))
         name = party_name or debt.counterparty
         rows.append(
             DueRow(
@@ -73,13 +83,14 @@ def load_other_debts(
                 called=amount,
                 paid=paid,
                 balance=amount - paid,
-                overdue=amount - paid if due_on < on else ZERO,
+                held=held,
+                overdue=amount - paid - held if due_on < on else ZERO,
                 starts_on=debt.starts_on,
                 ends_on=debt.ends_on,
                 called_on=debt.called_on,
                 due_on=due_on,
                 instalments=(),
-                standing=compute_single_due_status(amount, paid, due_on, on),
+                standing=compute_single_due_status(amount, paid, due_on, on, held),
                 last_paid_on=last_paid_on,
                 last_sent_on=None,
                 reminded_on=None,

@@ -66,7 +66,7 @@ class _SeasonMoney:
             label=self.terms.label,
             currency=self.currency,
             figures=compute_campaign_figures(self.dues),
-            earlier=sum((due.balance for due in self.earlier_dues), ZERO),
+            earlier=sum((due.unpaid for due in self.earlier_dues), ZERO),
             expected=DuesTotal(amount=expected, count=len(self.renewals)),
             advances=compute_campaign_figures(self.next_dues).collected.amount,
             credit=sum(self.credits.values(), ZERO),
@@ -185,7 +185,7 @@ def refresh_season_list(session: Session, season: SeasonList, due_ids: Collectio
                 rows[index],
                 asked=member.asked + new.called - old.called,
                 paid=member.paid + new.paid - old.paid,
-                balance=member.balance + new.balance - old.balance,
+                balance=member.balance + new.unpaid - old.unpaid,
             )
     figures = season.totals.figures.apply_change(
         compute_campaign_figures(before.values()), compute_campaign_figures(after.values())
@@ -279,12 +279,12 @@ class _RowBuilder:
             has_left=has_left,
             asked=sum((row.called for row in held), ZERO),
             paid=sum((row.paid for row in held), ZERO),
-            balance=sum((row.balance for row in held), ZERO),
+            balance=sum((row.unpaid for row in held), ZERO),
             expected=renewal.owed if renewal and renewal.party_id == party_id else ZERO,
-            earlier=sum((row.balance for row in earlier if row.party_id == party_id), ZERO),
+            earlier=sum((row.unpaid for row in earlier if row.party_id == party_id), ZERO),
             credit=self._money.credits.get(party_id, ZERO),
             earlier_dues=tuple(earlier),
-            owed_earlier=sum((row.balance for row in earlier), ZERO),
+            owed_earlier=sum((row.unpaid for row in earlier), ZERO),
             is_late_earlier=any(row.overdue for row in earlier),
         )
 
@@ -292,7 +292,7 @@ class _RowBuilder:
         """Return a member's due for the season; a cancelled one only if nothing has taken its place."""
         dues = self._dues.get(party_id, [])
         if standing := [due for due in dues if not due.is_cancelled]:
-            return max(standing, key=lambda due: due.balance)
+            return max(standing, key=lambda due: (due.unpaid, due.balance))
         if party_id in self._enrolments:
             return next((due for due in dues if due.id == self._enrolments[party_id].due_id), None)
         if not dues or party_id in self._money.renewals:

@@ -10,7 +10,7 @@ from fractions import Fraction
 from typing import NamedTuple
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import pgettext
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rules import Charge, DuesOrigin, DuesStatus, Prorata
@@ -69,7 +69,7 @@ class DueRow:
     called: Decimal
     paid: Decimal
     balance: Decimal
-    overdue: Decimal  # the part of the balance past its due date
+    overdue: Decimal  # the part of ``unpaid`` past its due date
     starts_on: date
     ends_on: date
     called_on: date
@@ -94,6 +94,12 @@ class DueRow:
     awaits_call: bool = False  # enrolled outside the call, and sent none since
     covered: tuple[CoveredMember, ...] = ()  # the other members of a household that shares this due
     is_due: bool = True
+    held: Decimal = ZERO  # the part of the balance that cheques kept for later cover
+
+    @property
+    def unpaid(self) -> Decimal:
+        """Return what the debtor still has to hand in."""
+        return self.balance - self.held
 
     @property
     def party_ids(self) -> tuple[int, ...]:
@@ -119,9 +125,15 @@ class DueRow:
         """Return the adjustments caused by headcount corrections."""
         return tuple(line for line in self.lines if line.former_headcount is not None)
 
+    def count_cheques_as_paid(self) -> DueRow:
+        """Return the due as its debtor sees it, for use in a letter that asks for money."""
+        return replace(self, paid=self.paid + self.held, balance=self.unpaid, held=ZERO) if self.held else self
+
     def limit_to_overdue(self) -> DueRow:
         """Return a copy of the due without the amounts not yet payable, for use in a reminder."""
-        return replace(self, called=self.called - self.balance + self.overdue, balance=self.overdue)
+        return replace(
+            self.count_cheques_as_paid(), called=self.called - self.unpaid + self.overdue, balance=self.overdue
+        )
 
 
 def format_due_status(row: DueRow) -> str:
@@ -130,6 +142,7 @@ def format_due_status(row: DueRow) -> str:
         return pgettext("dues", "Cancelled")
     return {
         DuesStatus.UP_TO_DATE: pgettext("dues", "Paid"),
+        DuesStatus.CHEQUES_HELD: _("Cheques handed in"),
         DuesStatus.PARTLY: pgettext("dues", "Partly paid"),
         DuesStatus.DUE: pgettext("dues", "To come"),
         DuesStatus.LATE: pgettext("dues", "Late"),
@@ -192,6 +205,7 @@ class CampaignFigures:
     to_come: DuesTotal
     late: DuesTotal
     partly_count: int
+    held: Decimal = ZERO  # the part of ``to_come`` that cheques kept for later cover
 
     def apply_change(self, removed: CampaignFigures, added: CampaignFigures) -> CampaignFigures:
         """Return new campaign totals with ``removed`` subtracted and ``added`` added."""
@@ -201,6 +215,7 @@ class CampaignFigures:
             to_come=self.to_come.apply_change(removed.to_come, added.to_come),
             late=self.late.apply_change(removed.late, added.late),
             partly_count=self.partly_count - removed.partly_count + added.partly_count,
+            held=self.held - removed.held + added.held,
         )
 
     @property

@@ -66,9 +66,17 @@ class Debtor:
         return sum((due.balance for due in self.dues), ZERO)
 
     @property
+    def covered_until(self) -> date | None:
+        """Return the deposit date of the last held cheque, if such cheques cover all the debtor's dues."""
+        if any(due.unpaid for due in self.dues):
+            return None
+        return max((due.kept_until for due in self.dues if due.kept_until), default=None)
+
+    @property
     def since(self) -> date:
         """Return the earliest due date of the debtor's dues, taking instalments into account."""
-        return min(due.due_on for due in self.dues)
+        unpaid = [due for due in self.dues if due.unpaid]
+        return min(due.due_on for due in unpaid or self.dues)
 
     @property
     def late_after(self) -> date:
@@ -93,7 +101,7 @@ class Debtor:
             is_disputed=any(due.is_disputed for due in self.dues),
             promised_on=max((due.promised_on for due in self.dues if due.promised_on), default=None),
             debited_on=self.debited_on,
-            kept_until=max((due.kept_until for due in self.dues if due.kept_until), default=None),
+            kept_until=self.covered_until,
             left_on=self.left_on,
         )
 
@@ -198,7 +206,7 @@ class DebtsDetail:
     def earlier_balances(self) -> dict[int, Decimal]:
         """Return by due id what is still owed for a club's past seasons."""
         dues = (due for row in self.rows for due in row.dues)
-        return {due.id: due.balance for due in dues if due.is_automatic and due.ends_on < self.on}
+        return {due.id: due.unpaid for due in dues if due.is_automatic and due.ends_on < self.on}
 
     def list_others_to_remind(self) -> tuple[DebtRow, ...]:
         """Return the debtors who should get a reminder for places or sales today."""

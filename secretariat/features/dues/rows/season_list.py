@@ -47,13 +47,17 @@ class SeasonMemberRow:
 
     @property
     def owed(self) -> Decimal:
-        """Return what she, or her household, still owes for the season."""
-        return ZERO if self.due is None else self.due.balance
+        """Return what she, or her household, still has to hand in for the season."""
+        return ZERO if self.due is None else self.due.unpaid
+
+    @property
+    def is_covered_by_cheques(self) -> bool:
+        return self.due is not None and self.due.held > 0 and not self.owed
 
     @property
     def has_paid(self) -> bool:
-        """Return whether anything was received for the season's due."""
-        return self.due is not None and self.due.paid > 0
+        """Return whether anything was handed in for the season's due."""
+        return self.due is not None and self.due.paid + self.due.held > 0
 
     @property
     def is_late(self) -> bool:
@@ -136,7 +140,8 @@ class SeasonTotals:
 
     @property
     def owed(self) -> Decimal:
-        return self.figures.late.amount + self.figures.to_come.amount
+        """Return what members still have to hand in, so without the cheques kept for later."""
+        return self.figures.late.amount + self.figures.to_come.amount - self.figures.held
 
 
 SeasonTotalsCalculator = Callable[[frozenset[int] | None], SeasonTotals]

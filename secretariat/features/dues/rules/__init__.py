@@ -40,6 +40,7 @@ class DuesStatus(enum.StrEnum):
     """Payment status of a member's dues on a date; computed, never stored."""
 
     UP_TO_DATE = "up_to_date"
+    CHEQUES_HELD = "cheques_held"  # cheques kept for later cover all that is left
     PARTLY = "partly"  # paid in part, the rest not yet past its due date
     DUE = "due"  # called, not yet past its due date
     LATE = "late"
@@ -71,6 +72,7 @@ class Charge:
     ends_on: date
     paid: Decimal = ZERO
     label: str = ""  # of the year, « 2026-2027 », or what another debt is for
+    held: Decimal = ZERO  # what cheques kept for later will pay; loaded for statuses only
     is_due: bool = True
 
     @property
@@ -100,6 +102,11 @@ class DuesStatusResult:
     renewal: Decimal | None = None
     has_missed_renewal: bool = False  # an amount is expected and the last day to pay has passed
     coming_year: str = ""  # the label of a year called in advance, if no other due decides the status
+    held: Decimal = ZERO  # the part of ``balance`` that cheques kept for later cover
+
+    @property
+    def unpaid(self) -> Decimal:
+        return self.balance - self.held
 
     @property
     def is_up_to_date(self) -> bool:
@@ -174,7 +181,9 @@ def compute_dues_status(
     all_called = sorted((due for due in dues if due.called_on <= on), key=lambda due: (due.due_on, due.id))
     # A call for a future year decides the status only if it is the member's first.
     called = [due for due in all_called if due.starts_on <= on or due.due_on < on] or all_called
-    unpaid = [due for due in called if due.balance > 0]
+    held = {due.id: min(due.held, due.balance) for due in called if due.held and due.balance > 0}
+    held_total = sum(held.values(), ZERO)
+    unpaid = [due for due in apply_allocations(called, held) if due.balance > 0]
     owed = sum((due.balance for due in unpaid), ZERO)
     running = [due for due in called if due.starts_on <= on <= due.ends_on]
 
@@ -184,7 +193,8 @@ def compute_dues_status(
             year=year,
             called=sum((due.amount for due in running), ZERO),
             paid=sum((due.paid for due in running), ZERO),
-            balance=owed,
+            balance=owed + held_total,
+            held=held_total,
             reason=reason,
         )
 
@@ -196,6 +206,9 @@ def compute_dues_status(
         if first.paid > 0:
             return build_result(DuesStatus.PARTLY, (N_("partly paid: {balance} left"), {"balance": owed}), first.year)
         return build_result(DuesStatus.DUE, (N_("due on {due_on}"), {"due_on": first.due_on}), first.year)
+    if held:
+        year = max(due.year for due in called if due.id in held)
+        return build_result(DuesStatus.CHEQUES_HELD, (N_("cheques handed in"), {}), year)
     if running:
         due = running[-1]
         if due.amount == 0:
@@ -211,13 +224,17 @@ def compute_dues_status(
     return build_result(DuesStatus.NOT_CALLED, (N_("no dues requested"), {}))
 
 
-def compute_single_due_status(amount: Decimal, paid: Decimal, due_on: date, on: date) -> DuesStatus:
+def compute_single_due_status(
+    amount: Decimal, paid: Decimal, due_on: date, on: date, held: Decimal = ZERO
+) -> DuesStatus:
     """Compute the payment status of one due on a date."""
     if paid >= amount:
         return DuesStatus.UP_TO_DATE if amount > 0 else DuesStatus.EXEMPT
+    if paid + held >= amount:
+        return DuesStatus.CHEQUES_HELD
     if due_on < on:
         return DuesStatus.LATE
-    return DuesStatus.PARTLY if paid > 0 else DuesStatus.DUE
+    return DuesStatus.PARTLY if paid + held > 0 else DuesStatus.DUE
 
 
 def _build_late_reason(late: Sequence[Charge]) -> Reason:

@@ -130,7 +130,7 @@ def find_reminder_hold(
         since: Due date of the oldest overdue amount; None if nothing is overdue.
         promised_on: Latest promised payment date.
         debited_on: Date of a planned direct debit; a grace period follows because the statement comes later.
-        kept_until: Deposit date of a held cheque.
+        kept_until: Deposit date of the last held cheque, if they cover the whole debt.
         at_bank_on: Date of a bank line that probably pays the debt.
     """
     if since is None:

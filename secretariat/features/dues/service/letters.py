@@ -109,9 +109,12 @@ class DuesLettersService(LetterServiceBase):
             if party_ids:
                 called = {id_: due for id_, due in called.items() if not set(due.party_ids).isdisjoint(party_ids)}
             earlier = [
-                due for due in queries.load_unpaid_dues(session, on) if due.year < year and due.party_id in called
+                due
+                for due in queries.load_unpaid_dues(session, on)
+                if due.year < year and due.party_id in called and due.unpaid
             ]
-            recipients = load_debtors(session, on, (*earlier, *called.values()))
+            asked = (due.count_cheques_as_paid() for due in (*earlier, *called.values()))
+            recipients = load_debtors(session, on, asked)
 
             def get_exclusion(debtor: Debtor) -> Reason | None:
                 party_id = debtor.reader.party_id
@@ -221,7 +224,9 @@ class DuesLettersService(LetterServiceBase):
                 select(ReceivableAdjustment.receivable_id).where(ReceivableAdjustment.former_headcount.is_not(None))
             )
             dues = queries.load_due_rows(session, on, Due.campaign_id == campaign.id, corrected)
-            recipients = load_debtors(session, on, (due for due in dues if due.corrections and not due.is_cancelled))
+            recipients = load_debtors(
+                session, on, (due.count_cheques_as_paid() for due in dues if due.corrections and not due.is_cancelled)
+            )
             previous = load_previous_messages(session, DUES_CORRECTION.name, Campaign.__tablename__, campaign.id, on)
 
             def get_exclusion(debtor: Debtor) -> Reason | None:
@@ -260,7 +265,8 @@ class DuesLettersService(LetterServiceBase):
         with self._store.read() as unit:
             session, on = unit.session, self._today(unit)
             debts = load_other_debts(session, on, *([Receivable.id.in_(receivable_ids)] if receivable_ids else []))
-            recipients = load_other_debtors(session, on, (debt for debt in debts if receivable_ids or debt.overdue))
+            asked = (debt.count_cheques_as_paid() for debt in debts if receivable_ids or debt.overdue)
+            recipients = load_other_debtors(session, on, asked)
 
             def get_exclusion(debtor: Debtor) -> Reason | None:
                 hold = debtor.find_hold(on, is_notice=False)
@@ -465,7 +471,7 @@ def _build_debtor_addressees(
 
 def _find_call_exclusion(debtor: Debtor, previous: MessageRow | None, due: DueRow) -> Reason | None:
     """Return the reason not to send a member the call for a due, or None."""
-    if not due.balance:
+    if not due.unpaid:
         return N_("nothing is left to pay"), {}
     if debtor.left_on is not None:
         return N_("left the association on {date}"), {"date": format_date(debtor.left_on)}

@@ -90,9 +90,7 @@ from secretariat.ui.widgets.table_column import TableColumn
 
 _HOLD_STYLES = {
     **dict.fromkeys((ReminderHoldReason.PROMISED, ReminderHoldReason.UNSENT), ("warn", "part")),
-    **dict.fromkeys(
-        (ReminderHoldReason.AT_BANK, ReminderHoldReason.CHEQUE, ReminderHoldReason.DEBIT), ("info", "wait")
-    ),
+    **dict.fromkeys((ReminderHoldReason.AT_BANK, ReminderHoldReason.DEBIT), ("info", "wait")),
     ReminderHoldReason.NO_ADDRESS: ("bad", "act"),
 }
 """The (tone, symbol) of highlighted hold reasons; the others are grey."""
@@ -113,6 +111,8 @@ def _format_next_letter(row: DebtRow) -> str:
 
 def build_next_step_pill(row: DebtRow, today: date) -> PillSpec:
     """Build the badge showing a debtor's next reminder, or the reason why none is sent."""
+    if not any(due.unpaid for due in row.dues):
+        return PillSpec(text=_("Cheques handed in"), tone="info", sign="done")
     if row.collection_status is CollectionStatus.TO_COME:
         text = _("To pay before {day}", day=format_short_day_month(row.since, today))
         return PillSpec(text=text, tone="info", sign="wait")
@@ -406,6 +406,8 @@ def _load_history(app: Application, party_id: int) -> _History:
 
 def _format_due_detail(due: DueRow, code: str) -> str:
     """Format a due's paid amount or bracket, and its next due date."""
+    if due.held:
+        return _("Cheques handed in: {amount}", amount=format_money(due.held, code))
     day, count = format_short_date(due.due_on), len(due.instalments)
     paid_text = [
         _("{paid} received of {called}", paid=format_money(due.paid, code), called=format_money(due.called, code))

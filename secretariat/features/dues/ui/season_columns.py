@@ -32,6 +32,7 @@ EARLIER = "earlier"
 
 _DUE_STYLES = {
     DuesStatus.UP_TO_DATE: ("ok", "done"),
+    DuesStatus.CHEQUES_HELD: ("info", "done"),
     DuesStatus.PARTLY: ("warn", "part"),
     DuesStatus.DUE: ("info", "wait"),
     DuesStatus.LATE: ("bad", "act"),
@@ -51,12 +52,17 @@ def build_season_filters(*, has_calls: bool) -> list[tuple[str, str, Filter]]:
     filters: list[tuple[str, str, Filter]] = [
         ("all", pgettext("debts", "All"), is_listed),
         (UNPAID, _("Not paid"), lambda member: member.owed > 0),
+        ("cheques_held", _("Cheques handed in"), lambda member: member.is_covered_by_cheques),
     ]
     if has_calls:
         filters += [
             ("late", pgettext("dues", "Late"), lambda member: member.is_late),
             ("partly", _("Paid in part"), lambda member: member.owed > 0 and member.has_paid),
-            ("paid", pgettext("season", "Paid"), lambda member: member.is_enrolled and member.owed <= 0),
+            (
+                "paid",
+                pgettext("season", "Paid"),
+                lambda member: member.is_enrolled and member.owed <= 0 and not member.is_covered_by_cheques,
+            ),
             ("promised", pgettext("dues", "Promised"), lambda member: member.owed > 0 and bool(member.due.promised_on)),
             ("disputed", pgettext("dues", "Disputed"), lambda member: member.owed > 0 and member.due.is_disputed),
         ]
@@ -160,7 +166,7 @@ def _get_status(member: SeasonMemberRow, *, has_calls: bool) -> tuple[str, str, 
     """Return the (text, tone, symbol) of a member's status badge."""
     if member.is_to_renew:
         return _("To renew"), "info", "wait"
-    if member.due is not None and (has_calls or member.is_cancelled):
+    if member.due is not None and (has_calls or member.is_cancelled or member.is_covered_by_cheques):
         return format_due_status(member.due), *_DUE_STYLES[member.due.standing]
     if member.owed and member.has_paid:
         return _("Paid in part"), "warn", "part"
@@ -190,7 +196,7 @@ def _format_remarks(member: SeasonMemberRow, *, context: DuesColumnContext, has_
         remarks.append(_("With {names}", names=format_list(member.shared_with)))
     if member.has_left:
         remarks.append(_("Has left the association"))
-    if member.owed and due is not None and due.kept_until is not None:
+    if due is not None and due.held and due.kept_until is not None:
         remarks.append(_("Cheque for {day}", day=format_short_day_month(due.kept_until, context.today)))
     if member.credit:
         remarks.append(_("Credit of {amount}", amount=format_short_money(member.credit, context.currency)))

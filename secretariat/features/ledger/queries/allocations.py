@@ -16,7 +16,7 @@ from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.models import Credit, Payment, Refund, Split, Transaction
-from secretariat.features.ledger.rules import LATEST, PartlyRefundedError
+from secretariat.features.ledger.rules import LATEST, PartlyRefundedError, PaymentMethod
 
 
 class Allocation(NamedTuple):
@@ -51,6 +51,12 @@ def is_booked(on: date = LATEST) -> ColumnElement[bool]:
 def is_held() -> ColumnElement[bool]:
     """Build the SQL condition that a transaction is a cheque kept for later, which does not count yet."""
     return Transaction.booked_on.is_(None) & Transaction.cancelled_on.is_(None)
+
+
+def was_held(on: date) -> ColumnElement[bool]:
+    """Build the SQL condition that a transaction is a cheque handed in by a date, and deposited only later."""
+    is_later = is_held() | (Transaction.booked_on > on)
+    return is_later & (Transaction.method == PaymentMethod.CHEQUE) & (Transaction.paid_on <= on)
 
 
 def original_payment_id() -> ColumnElement[int]:

@@ -14,24 +14,27 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.column_types import Cents
 from secretariat.features.ledger.models import Receivable, ReceivableAdjustment, Split, Transaction
-from secretariat.features.ledger.queries.allocations import is_booked, select_splits
+from secretariat.features.ledger.queries.allocations import is_booked, select_splits, was_held
 from secretariat.features.ledger.rules import LATEST
 
 
 class BalanceSql:
     """Provide SQL columns for the ``amount`` and the total ``paid``, as of a date, of the receivables of one class.
 
-    ``amount`` ignores a cancellation, whereas ``balance`` counts a cancelled receivable as zero.
+    ``amount`` ignores a cancellation, whereas ``balance`` counts a cancelled receivable as zero. ``held`` is
+    what cheques kept for later will pay; it is no part of ``paid``.
     """
 
     def __init__(self, kind: type[Receivable], on: date = LATEST, *conditions: ColumnElement[bool]) -> None:
         # A cheque that has bounced by then no longer gives the date of the last payment.
         stands = (Split.amount > 0) & (Transaction.cancelled_on.is_(None) | (Transaction.cancelled_on > on))
+        counts = is_booked(on)
         received = select_splits(
             Split.receivable_id,
-            func.sum(Split.amount, type_=Cents).label("paid"),
-            func.max(case((stands, Transaction.booked_on))).label("last_paid_on"),
-        ).where(is_booked(on))
+            func.sum(case((counts, Split.amount), else_=0), type_=Cents).label("paid"),
+            func.sum(case((counts, 0), else_=Split.amount), type_=Cents).label("held"),
+            func.max(case((counts & stands, Transaction.booked_on))).label("last_paid_on"),
+        ).where(counts | was_held(on))
         changed = select(
             ReceivableAdjustment.receivable_id, func.sum(ReceivableAdjustment.amount, type_=Cents).label("by")
         ).where(ReceivableAdjustment.noted_on <= on)
@@ -45,6 +48,10 @@ class BalanceSql:
         self.is_changed = self._changed.c.receivable_id.is_not(None)
         self.amount = type_coerce(kind.amount + func.coalesce(self._changed.c.by, 0, type_=Cents), Cents)
         self.paid = func.coalesce(self._received.c.paid, 0, type_=Cents)
+
+    @property
+    def held(self) -> ColumnElement[Decimal]:
+        return func.coalesce(self._received.c.held, 0, type_=Cents)
 
     @property
     def last_paid_on(self) -> ColumnElement[date]:

@@ -24,7 +24,7 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
     balances = BalanceSql(Receivable, on, *_build_conditions(chosen))
     due_date = build_due_date(on).label("pay_by")
     query = (
-        balances.select(Receivable, Party.name, balances.amount, balances.paid, due_date)
+        balances.select(Receivable, Party.name, balances.amount, balances.paid, balances.held, due_date)
         .outerjoin(Party, Party.id == Receivable.party_id)
         .where(Receivable.called_on <= on, Receivable.kind.not_in((ReceivableKind.CREDIT, ReceivableKind.VAT)))
         .order_by(due_date, Receivable.id)
@@ -55,9 +55,10 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
             is_cancelled=receivable.cancelled_on is not None and receivable.cancelled_on <= on,
             amount=amount,
             paid=paid,
+            held=held,
             year=format_year_containing(receivable.starts_on, month) if receivable.kind is ReceivableKind.DUE else "",
         )
-        for receivable, name, amount, paid, due_on in session.execute(query)
+        for receivable, name, amount, paid, held, due_on in session.execute(query)
     )
 
 

@@ -178,6 +178,11 @@ class ReceivableRow:
     amount: Decimal
     paid: Decimal
     year: str = ""  # of a due
+    held: Decimal = ZERO  # what cheques kept for later will pay
+
+    @property
+    def is_covered_by_cheques(self) -> bool:
+        return 0 < self.balance <= self.held
 
     @property
     def label(self) -> str:

@@ -199,7 +199,8 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
                 status=member_status,
                 called=result.called,
                 paid=result.paid,
-                balance=result.balance,
+                balance=result.unpaid,
+                held=result.held,
                 category_id=category_id,
                 category=category,
                 college_id=college_id,
@@ -232,14 +233,19 @@ def _load_shared_dues(session: Session, on: date) -> dict[int, tuple[SharedDue, 
     """Return, by party id, the household dues of the years that have begun by a date."""
     ledger = DuesBalanceSql(on, Due.id.in_(select_covered().with_only_columns(Enrolment.due_id).correlate(None)))
     query = (
-        ledger.select_dues(Due.id, Due.party_id, Enrolment.party_id, ledger.amount, ledger.paid, Due.ends_on)
+        ledger.select_dues(
+            Due.id, Due.party_id, Enrolment.party_id, ledger.amount, ledger.paid, ledger.held, Due.ends_on
+        )
         .join(Enrolment, Enrolment.due_id == Due.id)
         .where(is_due_active(on), Due.called_on <= on, Due.starts_on <= on)
     )
     dues: dict[int, set[SharedDue]] = defaultdict(set)
-    for due_id, holder_id, covered_id, amount, paid, ends_on in session.execute(query):
+    for due_id, holder_id, covered_id, amount, paid, cheques_total, ends_on in session.execute(query):
+        held = min(cheques_total, max(amount - paid, ZERO))
         for party_id in (holder_id, covered_id):
-            dues[party_id].add(SharedDue(due_id, amount if ends_on >= on else ZERO, amount - paid, holder_id))
+            dues[party_id].add(
+                SharedDue(due_id, amount if ends_on >= on else ZERO, amount - paid - held, holder_id, held)
+            )
     return {party_id: tuple(party_dues) for party_id, party_dues in dues.items()}
 
 

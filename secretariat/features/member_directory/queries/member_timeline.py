@@ -230,7 +230,7 @@ def _iter_payment_lines(session: Session, party_id: int, currency: str) -> Itera
 
 def _iter_due_lines(member: MemberOverview, currency: str) -> Iterator[MemberTimelineEntry]:
     for due in member.dues:
-        balance_text = due.balance > 0 and _("{amount} left", amount=format_money(due.balance, currency))
+        balance_text = due.unpaid > 0 and _("{amount} left", amount=format_money(due.unpaid, currency))
         changes = (_join_parts(format_money(line.amount, currency), line.reason) for line in due.lines)
         state = _join_parts(_("cancelled"), due.reason) if due.is_cancelled else balance_text
         yield MemberTimelineEntry(

@@ -15,6 +15,7 @@ from secretariat.features.members.rules import STATE_LABELS, ContactRoleKind, St
 # Tone and sign of the pill of each status.
 STATUS_STYLES: Mapping[MemberStatus, tuple[str, str]] = {
     MemberStatus.UP_TO_DATE: ("ok", "done"),
+    MemberStatus.CHEQUES_HELD: ("info", "done"),
     MemberStatus.PARTLY: ("warn", "part"),
     MemberStatus.DUE: ("info", "wait"),
     MemberStatus.LATE: ("bad", "act"),
@@ -34,6 +35,7 @@ STATUS_STYLES: Mapping[MemberStatus, tuple[str, str]] = {
 
 _PAID = ("{amount}", "checkcircle", "text")
 _DUES: Mapping[MemberStatus, tuple[str, str, str]] = {
+    MemberStatus.CHEQUES_HELD: (N_("cheques handed in"), "clock", "text2"),
     MemberStatus.PARTLY: (N_("{amount} left"), "clock", "warn"),
     MemberStatus.DUE: (N_("{amount} to come"), "clock", "info"),
     MemberStatus.LATE: (N_("{amount} left"), "alert", "bad"),

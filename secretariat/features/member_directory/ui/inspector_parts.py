@@ -115,9 +115,9 @@ class MemberHeader(Panel):
                 if setting.member_kind.has_organisations
                 else format_payment_status(
                     member.status,
-                    member.dues_status.balance,
+                    member.dues_status.unpaid,
                     setting.currency,
-                    sum((due.balance for due in member.dues if due.covered), Decimal(0)),
+                    sum((due.unpaid for due in member.dues if due.covered), Decimal(0)),
                     renewal=None,
                 )
             )
@@ -196,6 +196,8 @@ def build_due_entry(due: DueRow, setting: MemberPageSettings) -> ListEntry:
     currency = setting.currency
     if due.is_cancelled:
         detail = _("cancelled")
+    elif due.held:
+        detail = _("Cheques handed in: {amount}", amount=locale_formatting.format_money(due.held, currency))
     elif due.balance <= 0:
         detail = (
             _("paid on {date}", date=locale_formatting.format_short_date(due.last_paid_on)) if due.last_paid_on else ""
@@ -206,9 +208,9 @@ def build_due_entry(due: DueRow, setting: MemberPageSettings) -> ListEntry:
             paid=locale_formatting.format_money(due.paid, currency),
             called=locale_formatting.format_money(due.called, currency),
         )
-    amount = due.called if due.balance <= 0 or due.is_cancelled else due.balance
+    amount = due.called if due.unpaid <= 0 or due.is_cancelled else due.unpaid
     right = locale_formatting.format_money(amount, currency)
-    if due.balance > 0 and not due.is_cancelled:
+    if due.unpaid > 0 and not due.is_cancelled:
         right = _("{amount} left", amount=right)
     return ListEntry(
         title=" · ".join(filter(None, (due.label, due.reference))),

@@ -49,11 +49,13 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
         help=_("Required to strike off or exclude a member. For example: the board."),
     )
     form.add("reason", _("Reason"), QLineEdit(), 12)
-    owed = QCheckBox(_("Cancel the {amount} still owed", amount=format_money(row.balance, page.setting.currency)))
+    owed = QCheckBox(
+        _("Cancel the {amount} still owed", amount=format_money(row.balance + row.held, page.setting.currency))
+    )
     form.add("cancels_dues", _("Dues"), owed, 12)
 
     def update_dues_field() -> None:
-        form.fields["cancels_dues"].setVisible(row.balance > 0 and states.value() in ENDED)
+        form.fields["cancels_dues"].setVisible(row.balance + row.held > 0 and states.value() in ENDED)
 
     states.currentIndexChanged.connect(lambda _index: update_dues_field())
     dialog = FormDialog(

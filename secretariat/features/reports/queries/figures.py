@@ -83,7 +83,7 @@ _TREND_YEARS = 6
 def _is_settled(status: DuesStatusResult) -> bool:
     if status.standing is DuesStatus.TO_RENEW:
         return not status.renewal
-    return status.standing in (DuesStatus.UP_TO_DATE, DuesStatus.EXEMPT)
+    return status.standing in (DuesStatus.UP_TO_DATE, DuesStatus.CHEQUES_HELD, DuesStatus.EXEMPT)
 
 
 def count_members(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:

@@ -25,8 +25,8 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 pytestmark = pytest.mark.leaves_home
 
 
-def _troubled(app: Application) -> tuple[set[int], int]:
-    """Record a dispute, a promise, a held cheque (all still late) and instalments; return the member ids."""
+def _troubled(app: Application) -> tuple[set[int], set[int]]:
+    """Record a dispute, a promise (both still late), a held cheque and instalments; return the member ids."""
     for payment in app.dues.payments()[:6]:
         app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Impayé"))
     rows = app.dues.debts_detail().list_debtors_to_remind(is_notice=False)
@@ -38,17 +38,17 @@ def _troubled(app: Application) -> tuple[set[int], int]:
     app.dues.record_payment(RecordPayment(party_id=kept.party_id, amount=kept.balance, paid_on=app.today, **cheque))
     parts = build_monthly_instalments(parted.balance, 3, later, EUR)
     app.dues.agree_instalments(AgreeInstalments(id=parted.id, version=parted.version, parts=parts))
-    return {due.party_id for due in (disputed, promised, kept)}, parted.party_id
+    return {disputed.party_id, promised.party_id}, {kept.party_id, parted.party_id}
 
 
 def test_every_place_names_the_same_late_members_and_reminds_the_same(opened: MainWindow, hands: SimulatedUser) -> None:
     """DUES-07; DUES-10: « Relancer » of the first page led to a list with nothing to do."""
     app = get_app(opened)
-    held, parted = _troubled(app)
+    held, in_order = _troubled(app)
     dues = [due for due in app.dues.debts() if due.overdue]
     late = {due.party_id for due in dues}
     assert held <= late
-    assert parted not in late
+    assert in_order.isdisjoint(late)
 
     def page(route: Any) -> Any:
         opened.go_to(route)
