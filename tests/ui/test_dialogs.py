@@ -42,6 +42,7 @@ from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
 from secretariat.features.grants.expense_import import propose_expense_columns
 from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog, GrantFilesDialog
 from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog, open_account_dialog
 from secretariat.features.mail.ui.outbox_actions import (
     MarkSentDialog,
@@ -244,6 +245,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
         lambda window: ConfirmationDialog(window, "Supprimer ?", "Rien ne reste.", verb="Supprimer")
     ),
     PasswordDialog: opened_by(lambda window: PasswordDialog(window, "serveur/association", "Il a changé.")),
+    NewPaymentMeansDialog: opened_by(lambda window: NewPaymentMeansDialog(window, window.context)),
     SharingDialog: opened_by(lambda window: SharingDialog(window, "Partager", "Un dossier commun.", verb="Choisir")),
     UnlockDialog: opened_by(lambda window: UnlockDialog(window, bytes(16), "club.secretariat")),
     NewKeyDialog: lambda window: window.show_protection(),

@@ -122,6 +122,7 @@ class PeriodPaymentRow:
     name: str
     payer: str
     method: PaymentMethod
+    means_name: str = ""
     payment_reference: str
     reference: str
     year: str

@@ -23,6 +23,7 @@ from secretariat.features.dues.routes import LateDuesRoute, MemberDuesRoute, Pay
 from secretariat.features.dues.rows.debts import DebtRow, count_owing_members
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.ledger.models import Payment
+from secretariat.features.ledger.named_means import build_means_name
 from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.models import (
     Party,
@@ -49,6 +50,7 @@ def iter_payment_entries(session: Session, _now: datetime, _today: date) -> Iter
         Payment.paid_on,
         Payment.amount,
         Payment.method,
+        build_means_name(Payment),
         Payment.cheque_number,
         Payment.reference,
         Payment.note,
@@ -57,8 +59,9 @@ def iter_payment_entries(session: Session, _now: datetime, _today: date) -> Iter
     format_amount, category = cache(partial(format_money, currency=load_currency(session))), _("Payment")
     context_words = _("paid dues amount")
     rows, method_labels = session.execute(query), {method: _(label) for method, label in PAYMENT_METHOD_LABELS.items()}
-    for id_, name, payer, number, day, amount, method, cheque, reference, note, cancelled_on in rows:
-        method_text = f"{method_labels[method]} {cheque}".strip()
+    for id_, name, payer, number, day, amount, method, means_name, cheque, reference, note, cancelled_on in rows:
+        means = means_name or method_labels[method]
+        method_text = f"{means} {cheque}".strip()
         detail = join_details(name or payer, method_text, _("cancelled") if cancelled_on else "")
         route, source = PaymentRoute(id_), SearchEntrySource(name or payer, join_details(category, number))
         yield SearchEntry(
@@ -71,7 +74,7 @@ def iter_payment_entries(session: Session, _now: datetime, _today: date) -> Iter
             day,
             codes=(number, cheque) if cheque else (number,),
             about=f"{detail} {context_words}",
-            kind=f"{category} {method_labels[method]}",
+            kind=f"{category} {means}",
         )
 
 

@@ -308,7 +308,7 @@ def test_how_and_when_are_those_of_the_list_or_not_known(app: Application, tmp_p
     assert [(row.method, row.cheque_number) for row in rows] == [
         (PaymentMethod.CHEQUE, "1234567"),
         (PaymentMethod.CASH, ""),
-        (PaymentMethod.UNKNOWN, ""),
+        (PaymentMethod.VOUCHER, ""),
     ]
     assert [row.paid_on for row in rows[:2]] == [date(2027, 1, 12), date(2027, 1, 13)]
     assert "12/01/2027 par chèque" in report.lines[0].differences[-1].after

@@ -46,6 +46,7 @@ from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.ui import build_credit_note_form
 from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog
 from secretariat.features.meetings.ui.decisions_view import OutcomeEditor
 from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import open_become_contact_dialog
 from secretariat.features.member_directory.ui.status_and_headcount_dialogs import (
@@ -296,4 +297,5 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
             _with_values(lambda window: show_project(window, "Jumeau").edit_rules(), name_0="Élan"),
         ),
     ],
+    "dues, means": [(NewPaymentMeansDialog, lambda window: NewPaymentMeansDialog(window, window.context).open())],
 }

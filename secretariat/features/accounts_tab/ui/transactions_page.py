@@ -171,7 +171,7 @@ class TransactionsPage(Page):
         accounts = [
             account
             for account in self.book.accounts
-            if account.balance or not (account.is_closed or account.kind is AccountKind.CHEQUES)
+            if account.balance or not (account.is_closed or account.kind in (AccountKind.CHEQUES, AccountKind.VOUCHERS))
         ]
         if accounts == self._shown_accounts:
             return
@@ -196,7 +196,14 @@ class TransactionsPage(Page):
                 needs=Permission.MONEY,
             )
             figures.insertWidget(1, slip)
+        elif account.kind is AccountKind.VOUCHERS and account.balance > 0:
+            start = partial(self._start_reimbursement, account.id)
+            figures.insertWidget(1, button(_("Reimbursed…"), "link", on=start, needs=Permission.MONEY))
         return wrap_layout(column((name, Qt.AlignmentFlag.AlignLeft), figures, spacing=0, margins=(0, 0, 16, 0)))
+
+    def _start_reimbursement(self, account_id: int) -> None:
+        self._show_account(account_id)  # a transfer starts from the account that is listed
+        self.start_transaction(None)
 
     def _show_account(self, account_id: int) -> None:
         self.choice.choose("transactions")

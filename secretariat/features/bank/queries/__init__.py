@@ -24,7 +24,9 @@ def load_bank_accounts(session: Session, *, with_unused: bool = False) -> tuple[
     """
     is_listed: ColumnElement[bool] = Account.id.in_(select(BankStatement.account_id))
     if with_unused:
-        is_listed |= Account.kind.not_in((AccountKind.CASH, AccountKind.CHEQUES)) & ~Account.is_closed
+        is_listed |= (
+            Account.kind.not_in((AccountKind.CASH, AccountKind.CHEQUES, AccountKind.VOUCHERS)) & ~Account.is_closed
+        )
     counted = select(BankLine.account_id, func.count(), func.max(BankLine.booked_on)).group_by(BankLine.account_id)
     lines = {account_id: (count, last) for account_id, count, last in session.execute(counted)}
     with_balance = select(BankStatement).where(BankStatement.closing.is_not(None))

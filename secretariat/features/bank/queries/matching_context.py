@@ -321,7 +321,8 @@ def _iter_payments(
             tuple(part.id for part in paid if part.id),
             payment.cheque_number,
             is_cheque=payment.method is PaymentMethod.CHEQUE,
-            is_awaited=bool(is_open) and payment.slip_id is None,
+            # A named means reaches the bank by a transfer from its account, never by itself.
+            is_awaited=bool(is_open) and payment.slip_id is None and payment.method is not PaymentMethod.VOUCHER,
             is_spare=not paid,
             is_transfer=payment.method is PaymentMethod.TRANSFER,
             is_cash=payment.method is PaymentMethod.CASH,

@@ -60,6 +60,7 @@ from secretariat.features.bank.rules.matching_types import (
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
 from secretariat.features.ledger.rules import AccountKind, CategoryKey
+from secretariat.features.ledger.rules.means_names import is_reimbursement_of
 
 _MAX_PROPOSALS, _MAX_CANDIDATES, _MAX_PAST_MATCHES = 5, 3, 12
 _SURE_SCORE, _GOOD_SCORE, _HINT_SCORE, _WEAK_SCORE = 99, 90, 74, 50
@@ -216,6 +217,7 @@ class _Matcher:
                 for proposal in self._owing.propose_recorded_payments(parsed, candidate):
                     yield proposal if self._fits_purpose(parsed, proposal) else proposal._replace(proof=None)
             yield from self._propose_deposits(parsed, candidates)
+            yield from self._propose_reimbursements(parsed)
         if not 0 < parsed.extra_gift < line.amount:
             yield from self._propose_new(parsed, candidates)
             return
@@ -460,6 +462,13 @@ class _Matcher:
                 if pattern and (match := pattern.search(parsed.folded)):
                     clue = build_name_clue(match[0].upper())._replace(about=ClueTopic.TEXT)
                     yield BankMatchProposal((build_category_share(line.amount, account),), score, (clue,))
+
+    def _propose_reimbursements(self, parsed: ParsedBankLine) -> Iterator[BankMatchProposal]:
+        """Propose a transfer from the account of a named means of payment, which was income when it was received."""
+        for account in self._accounts:
+            if account.account_kind is AccountKind.VOUCHERS and is_reimbursement_of(account.name, parsed.folded):
+                clue = Clue(ClueTopic.TEXT, "for", N_("reimbursement of “{name}”"), {"name": account.name})
+                yield BankMatchProposal((build_category_share(parsed.line.amount, account),), PROBABLE_SCORE, (clue,))
 
     def _propose_reversals(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]

@@ -12,7 +12,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.closing.rows import AccountingDocumentKind, PeriodAccounts
 from secretariat.features.closing.rules.chart_of_accounts import JournalCode
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text import format_means
 from secretariat.features.ledger.rules import ZERO
 from secretariat.formats.fec_writer import FecLine
 
@@ -172,7 +172,7 @@ def _build_payments_table(accounts: PeriodAccounts) -> AccountingTable:
                 _get_member_number(accounts, payment.party_id),
                 payment.name,
                 payment.payer if payment.payer != payment.name else "",
-                _(PAYMENT_METHOD_LABELS[payment.method]),
+                format_means(payment.method, payment.means_name),
                 payment.payment_reference,
                 payment.reference or ("" if payment.cancelled else pgettext("payment", "Credit")),
                 payment.year,

@@ -34,6 +34,7 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
+from secretariat.features.ledger.named_means import build_means_name
 from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules import ZERO, AccountKind, PaymentReversal, ReceivableKind
@@ -109,7 +110,7 @@ def list_period_payments(
         select(payment.number, payment.method, payment.payer, payment.cheque_number, payment.reference)
         .add_columns(_booked_party_id(payment).label("payer_id"), net.c.on, net.c.amount, net.c.category_id)
         .add_columns(_booked_party_id(receivable).label("debtor_id"), receivable.reference.label("paid"))
-        .add_columns(receivable.kind, Campaign.label, Campaign.year)
+        .add_columns(receivable.kind, Campaign.label, Campaign.year, build_means_name(payment).label("means_name"))
         .join_from(net, payment, payment.id == net.c.payment_id)
         .outerjoin(Receivable.__table__, receivable.id == net.c.receivable_id)
         .outerjoin(Campaign, Campaign.id == receivable.campaign_id)
@@ -128,6 +129,7 @@ def list_period_payments(
                 name=members[row.debtor_id][1] if row.debtor_id else payer,
                 payer=payer,
                 method=row.method,
+                means_name=row.means_name,
                 payment_reference=row.cheque_number or row.reference,
                 reference="" if row.kind is ReceivableKind.CREDIT else row.paid or categories.get(row.category_id, ""),
                 year=row.label or str(row.year or ""),

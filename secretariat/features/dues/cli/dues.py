@@ -30,7 +30,7 @@ from secretariat.features.dues.rules.expected_payments import ScheduledInstalmen
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.text import describe_payment_parts
 from secretariat.features.ledger.cli import find_by_name
-from secretariat.features.ledger.rules import ZERO, AdjustmentKind, CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules import ZERO, AccountKind, AdjustmentKind, CategoryKey, PaymentMethod
 from secretariat.features.mail.cli import send_letters
 from secretariat.features.members.cli import find_member_id
 from secretariat.features.members.rules import Channel
@@ -69,7 +69,8 @@ def add_commands(commands: Any) -> None:
     pay_parser.add_argument("amount", metavar=_("AMOUNT"))
     pay_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
     pay_parser.add_argument("--on", metavar=_("DATE"), default="")
-    pay_parser.add_argument("--method", choices=[str(method) for method in PaymentMethod], default="transfer")
+    methods = [str(method) for method in PaymentMethod if method is not PaymentMethod.VOUCHER]  # --account names those
+    pay_parser.add_argument("--method", choices=methods, default="transfer")
     pay_parser.add_argument("--reference", default="", metavar="TEXT")
     pay_parser.add_argument("--cheque", default="", metavar=_("NUMBER"), help=_("the cheque number"))
     pay_parser.add_argument("--bank", default="", metavar="TEXT")
@@ -269,19 +270,25 @@ def record_payment(context: CommandContext, arguments: Any) -> None:
     rest_category = category or (CategoryKey.GIFTS if arguments.gift else None)
     if arguments.whole and (rest_category is None or debtors):
         raise UserError(N_("--whole goes with --gift or --category, and without --for."))
+    account = find_by_name(app.ledger.accounts(), arguments.account) if arguments.account else None
+    method = PaymentMethod(arguments.method)
+    if arguments.cheque:
+        method = PaymentMethod.CHEQUE
+    elif account and account.kind is AccountKind.VOUCHERS:
+        method = PaymentMethod.VOUCHER
     command = RecordPayment(
         party_id=party_id,
         payer=arguments.number if arguments.unknown else "",
         paid_on=parse_date(arguments.on, DateTense.PAST, today) if arguments.on else today,
         amount=amount,
-        method=PaymentMethod.CHEQUE if arguments.cheque else PaymentMethod(arguments.method),
+        method=method,
         cheque_number=arguments.cheque,
         bank=arguments.bank,
         reference=arguments.reference,
         year=year,
         allocation=split_payment(amount, charges, first_ids=first_ids).parts if debtors or arguments.whole else None,
         rest_category=rest_category,
-        account_id=find_by_name(app.ledger.accounts(), arguments.account).id if arguments.account else None,
+        account_id=account.id if account else None,
         keep_credit=arguments.credit,
         is_another=arguments.again,
         deposit_from=parse_date(arguments.bank_from, DateTense.COMING, today) if arguments.bank_from else None,

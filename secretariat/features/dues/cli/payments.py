@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
 _JSON_KEYS = (
     "number paid_on member=member_number name amount method cheque_number bank reference dues=allocated_to credit "
-    "kept_until slip=deposit_slip cancelled_on cancel_reason ending received gift"
+    "kept_until slip=deposit_slip cancelled_on cancel_reason ending received gift means=means_name"
 )
 
 

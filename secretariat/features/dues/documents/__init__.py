@@ -76,7 +76,8 @@ def build_payments_table(payments: Sequence[PaymentRow], currency: str) -> Lette
             parts = [(part.reference if part.is_due else part.label, part.amount) for part in payment.parts]
             if rest := payment.amount - sum(amount for _text, amount in parts):
                 parts.append((pgettext("payment", "Credit"), rest))
-        day, method = format_short_date(payment.paid_on), format_payment_method(payment.method, payment.cheque_number)
+        day = format_short_date(payment.paid_on)
+        method = format_payment_method(payment.method, payment.cheque_number, payment.means_name)
         rows += [(payment.number, day, method, text, format_money(amount, currency)) for text, amount in parts]
         rows += [
             (

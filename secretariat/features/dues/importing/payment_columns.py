@@ -19,6 +19,7 @@ from secretariat.core.money import Currency, parse_amount
 from secretariat.core.text_normalization import NO_WORDS, YES_WORDS, normalize
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.ledger.rules import ZERO, PaymentMethod
+from secretariat.features.ledger.rules.means_names import find_common_means
 from secretariat.features.members.importing.cell_parsers import has_month_first, swap_month_and_day
 from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.header_detection import split_header_words
@@ -170,6 +171,8 @@ class ParsedDuesEntry:
     paid_on: date | None = None
     method: PaymentMethod = PaymentMethod.UNKNOWN
     cheque_number: str = ""
+    other_means: str = ""
+    """The cell that gives a means other than the usual ones, such as « Pass’Sport »."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -199,6 +202,10 @@ _ColumnValues = Sequence[tuple[DuesColumn, object]]
 
 
 class _ChequeNumber(str):
+    __slots__ = ()
+
+
+class _OtherMeans(str):
     __slots__ = ()
 
 
@@ -430,6 +437,7 @@ class DuesColumns:
             paid_on=paid_on,
             method=next((value for value in values if isinstance(value, PaymentMethod)), PaymentMethod.UNKNOWN),
             cheque_number=next((str(value) for value in values if isinstance(value, _ChequeNumber)), ""),
+            other_means=next((str(value) for value in values if isinstance(value, _OtherMeans)), ""),
         )
 
     def _find_year_and_doubts(
@@ -805,7 +813,7 @@ def _parse_method_cell(cell: str) -> object:
         return None
     methods = {method for word in split_header_words(cell) if (method := _METHODS.get(word.removesuffix("s")))}
     is_plain = len(methods) == 1 and not {"vacances", "sport"}.intersection(split_header_words(cell))
-    return _parse_method(cell) or (methods.pop() if is_plain else PaymentMethod.UNKNOWN)
+    return _parse_method(cell) or (methods.pop() if is_plain else _OtherMeans(cell))
 
 
 def _parse_flag_and_method(cell: str) -> tuple[bool, object] | None:
@@ -819,7 +827,9 @@ def _mentions_dues(subject: str) -> bool:
     return bool((_DUES - _PRICES | {"renouvellement"}).intersection(split_header_words(subject)))
 
 
-def _parse_method(cell: str) -> PaymentMethod | tuple[PaymentMethod, _ChequeNumber] | None:
+def _parse_method(cell: str) -> PaymentMethod | tuple[PaymentMethod, _ChequeNumber] | _OtherMeans | None:
+    if find_common_means(cell):
+        return _OtherMeans(cell)
     if numbered := _CHEQUE.fullmatch(cell):
         return PaymentMethod.CHEQUE, _ChequeNumber(numbered[1])
     return _METHODS.get(normalize(cell)) or _METHODS.get(normalize(cell).removesuffix("s"))

@@ -50,6 +50,7 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
+from secretariat.features.ledger.named_means import build_means_name
 from secretariat.features.ledger.queries.accounts import load_category_rows
 from secretariat.features.ledger.queries.allocations import (
     is_booked,
@@ -73,6 +74,7 @@ _PAYMENT_COLUMNS = (
     Payment.paid_on,
     Payment.amount,
     Payment.method,
+    build_means_name(Payment),
     Payment.cheque_number,
     Payment.bank,
     Payment.reference,
@@ -219,6 +221,7 @@ def load_payment_rows(
         paid_on,
         amount,
         method,
+        means_name,
         cheque_number,
         bank,
         reference,
@@ -250,6 +253,7 @@ def load_payment_rows(
                 paid_on=paid_on,
                 amount=amount,
                 method=method,
+                means_name=means_name,
                 cheque_number=cheque_number,
                 bank=bank,
                 reference=reference,

@@ -286,6 +286,7 @@ class PaymentRow:
     cancelled_on: date | None
     cancel_reason: str
     search_key: str
+    means_name: str = ""  # of a means that the association named
     slip_id: int | None = None
     deposit_slip: str = ""  # number of the deposit slip
     ending: PaymentReversal | None = None

@@ -58,12 +58,13 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
+from secretariat.features.ledger.named_means import get_means_account_id
 from secretariat.features.ledger.queries.allocations import (
     load_credits,
     original_payment_id,
     select_splits,
 )
-from secretariat.features.ledger.rules import ZERO, TransactionKind
+from secretariat.features.ledger.rules import ZERO, PaymentMethod, TransactionKind
 from secretariat.features.members.hookspecs import LinePaymentsPreview, ListedDuesSource, ListedMember, NewPrices
 from secretariat.features.members.importing.imported_value_hashes import hash_imported_value
 from secretariat.features.members.importing.rows import (
@@ -737,13 +738,15 @@ class DuesPaymentImporter:
                         balances[due.id] -= part
                         rest -= part
                 credit += rest
+                means_id = get_means_account_id(unit, entry.other_means)
                 commands.append(
                     RecordPayment(
                         party_id=payer_id,
                         operation=f"{_OPERATION_PREFIX}{account.year}:{uuid4().hex}",
                         paid_on=min(entry.paid_on or paid_on, self._today),
                         amount=amount,
-                        method=entry.method,
+                        method=PaymentMethod.VOUCHER if means_id else entry.method,
+                        account_id=means_id,
                         cheque_number=entry.cheque_number,
                         note=_("From the list “{file}”", file=file_name),
                         allocation=allocation,

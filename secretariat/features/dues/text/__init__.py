@@ -97,8 +97,15 @@ def format_reminders_phrase(days: Sequence[date]) -> str:
     return ngettext("our reminder {days}", "our reminders {days}", len(days), days=dates_text) if days else ""
 
 
-def format_payment_method(method: PaymentMethod, cheque_number: str) -> str:
+def format_means(method: PaymentMethod, means_name: str) -> str:
+    """Name a means of payment in a list, such as « Chèque » or « Pass’Sport »."""
+    return means_name or _(PAYMENT_METHOD_LABELS[method])
+
+
+def format_payment_method(method: PaymentMethod, cheque_number: str, means_name: str = "") -> str:
     """Format a payment method, such as « par chèque n° 0042 »; empty if the method is unknown."""
+    if means_name:
+        return _("by {means}", means=means_name)
     how = _(_METHOD_PHRASES[method]) if method in _METHOD_PHRASES else ""
     return _("{how} no. {number}", how=how, number=cheque_number) if cheque_number else how
 
@@ -138,7 +145,7 @@ def format_held_cheque(cheque: HeldCheque, today: date, currency: str) -> str:
 def format_payment_dates(payments: Sequence[PaymentRow]) -> str:
     """Format the date and method of each payment, such as « le 3 mars 2027 par chèque n° 0042 »."""
     details = (
-        (format_date(payment.paid_on), format_payment_method(payment.method, payment.cheque_number))
+        (format_date(payment.paid_on), format_payment_method(payment.method, payment.cheque_number, payment.means_name))
         for payment in payments
     )
     return format_list([_("on {date} {how}", date=day, how=how).strip() for day, how in details])

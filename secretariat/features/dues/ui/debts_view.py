@@ -38,7 +38,11 @@ from secretariat.features.dues.rows.enrolment_plans import DEBT_CHOICES
 from secretariat.features.dues.rules.expected_payments import compute_overdue_amount
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason, ReminderLevel
 from secretariat.features.dues.rules.scale_brackets import format_bracket
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS, describe_payment_parts, format_debt_names
+from secretariat.features.dues.text import (
+    describe_payment_parts,
+    format_debt_names,
+    format_means,
+)
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext, describe_payment_reversals
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_cancel_due_form,
@@ -369,7 +373,7 @@ class DebtorInspector(Inspector):
         lines += [
             (
                 payment.paid_on,
-                f"{_(PAYMENT_METHOD_LABELS[payment.method])} · {format_money(payment.amount, code)}",
+                f"{format_means(payment.method, payment.means_name)} · {format_money(payment.amount, code)}",
                 " · ".join(
                     describe_payment_reversals(payment, code)
                     or (payment.number, *describe_payment_parts(payment, code, with_references=True))

@@ -13,10 +13,10 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.text import (
-    PAYMENT_METHOD_LABELS,
     describe_payment_cancellation,
     describe_payment_parts,
     format_debt_names,
+    format_means,
     format_payment_reversal,
 )
 from secretariat.features.ledger.rules import PaymentReversal
@@ -58,7 +58,9 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
 
     allocated = TableColumn(key="allocated", title=lambda: _("Allocated to"), text=format_parts)
     method = TableColumn(
-        key="method", title=lambda: pgettext("payment", "Means"), text=lambda row: _(PAYMENT_METHOD_LABELS[row.method])
+        key="method",
+        title=lambda: pgettext("payment", "Means"),
+        text=lambda row: format_means(row.method, row.means_name),
     )
     number, name = (
         TableColumn(key="member_number", title=lambda: _("No.")),

@@ -20,7 +20,7 @@ from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.routes import SendReceiptsRoute
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rows.scales_and_headcounts import ScaleDetail
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS, describe_payment_parts
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS, describe_payment_parts, format_means
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
 from secretariat.features.dues.ui.due_and_payment_columns import (
     DuesColumnContext,
@@ -119,7 +119,7 @@ class PaymentInspector(SidePanel):
             _(
                 "Received on {day}, {means}",
                 day=format_short_date(payment.paid_on),
-                means=_(PAYMENT_METHOD_LABELS[payment.method]),
+                means=format_means(payment.method, payment.means_name),
             )
         ]
         if payment.cheque_number or payment.bank:

@@ -28,7 +28,7 @@ from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import JOINABLE_KINDS, format_mandate_title
 from secretariat.features.dues.queries.debts_by_member import load_member_payments
 from secretariat.features.dues.routes import MemberDuesRoute, PaymentRoute
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS, describe_payment_cancellation
+from secretariat.features.dues.text import describe_payment_cancellation, format_means
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
 from secretariat.features.ledger.routes import TransactionsRoute
@@ -220,7 +220,11 @@ def _iter_payment_lines(session: Session, party_id: int, currency: str) -> Itera
             "bad" if cancellation else "ok",
             title.format(amount=amount),
             _join_parts(
-                cancellation, _(PAYMENT_METHOD_LABELS[payment.method]), payer, payment.allocated_to, payment.number
+                cancellation,
+                format_means(payment.method, payment.means_name),
+                payer,
+                payment.allocated_to,
+                payment.number,
             ),
             payment.paid_on,
             text=_join_parts(payment.cheque_number, payment.reference, payment.note),

@@ -1,0 +1,38 @@
+"""A means of payment that the association names waits in its own account until it is reimbursed."""
+
+from datetime import date
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import ValidationError
+from secretariat.features.dues.text import format_payment_dates
+from secretariat.features.ledger.commands import SaveAccount
+from secretariat.features.ledger.rules import AccountKind, PaymentMethod
+from secretariat.features.ledger.rules.means_names import is_same_means
+from tests.helpers.services.accounting_sample import YEAR, pay
+from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
+from tests.helpers.services.dues_sample import prepare_with_dues
+
+
+@pytest.mark.both_databases
+def test_a_reimbursement_empties_the_account_and_leaves_the_income(app: Application) -> None:
+    member_id = prepare_with_dues(app)["Caillou"]
+    with pytest.raises(ValidationError):
+        pay(app, member_id, 50, method=PaymentMethod.VOUCHER)
+    means_id = app.ledger.save_account(SaveAccount(name="Chèques vacances", kind=AccountKind.VOUCHERS))
+    pay(app, member_id, 50, date(2027, 5, 1), method=PaymentMethod.VOUCHER, account_id=means_id)
+    assert format_payment_dates(app.dues.payments()).endswith("par Chèques vacances")
+    assert app.closing.accounts(YEAR).net_amount("5118") == 50
+    income = app.ledger.report().income
+
+    accept_first_proposals(app, *import_bank_lines(app, "03/05/2027;VIR SEPA ANCV REMISE 4471;;50,00"))
+    assert [app.closing.accounts(YEAR).net_amount(number) for number in ("5118", "512")] == [0, 50]
+    assert app.ledger.report().income == income
+    assert app.dues.payments()[0].means_name == "Chèques vacances"
+
+
+def test_a_means_is_recognised_however_spelt_but_not_in_a_mixed_payment() -> None:
+    assert is_same_means("Pass’Sport", "PASS SPORT")
+    assert is_same_means("Bon CAF", "bon caf")
+    assert not is_same_means("Pass’Sport", "chèque + pass sport")
