@@ -16,12 +16,14 @@ from secretariat.features.dues.commands import CancelPayment, RecordPayment, Sta
 from secretariat.features.dues.rules import DuesStatus, Prorata
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
+from secretariat.features.ledger.commands import SaveAccount
 from secretariat.features.ledger.rules import ZERO, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import BulkChange, ChangeState
 from secretariat.features.members.importing.rows import ImportAnswers
 from secretariat.features.members.rules import State
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.services.duplicates_sample import merge
 from tests.helpers.services.season_screens import check_screens_agree, read_report_dues
 
 FIRST_LIST = """Prénom;Nom;Date de naissance;Foyer;Tarif;Activités;Réduction;E-mail
@@ -162,6 +164,11 @@ def play_first_season(school: School) -> None:
     school.pay("Emma", 70, method=CHEQUE, cheque_number="1", deposit_from=date(2026, 10, 1))
     school.pay("Emma", 70, method=CHEQUE, cheque_number="2", deposit_from=date(2027, 1, 5))
     assert [row.name for row in app.dues.debts_detail().list_debtors_to_remind(is_notice=False)] == ["Farid Faure"]
+    emma = next(row for row in app.overview.rows() if row.first_name == "Emma")
+    assert (emma.standing, emma.is_unpaid, emma.balance) == (DuesStatus.CHEQUES_HELD, False, 0)
+    season = app.dues.season_list()
+    assert [row.id for row in season.rows if row.is_covered_by_cheques] == [emma.id]
+    assert (season.totals.owed, season.totals.figures.held) == (60, 140)
     assert [school.deposit(day) for day in ("2026-09-20", "2026-10-01", "2027-01-05")] == [451, 70, 70]
 
     app = school.reopen("2027-03-10")
@@ -226,3 +233,53 @@ def play_second_season(school: School) -> None:
 
     school.reopen("2027-10-12")
     school.pay("Carla", 65, method=CASH)
+
+
+def start_school(school: School, day: str = "2026-11-20") -> Application:
+    create_club(school.app, build_prices(2026, 60, 40, 100, 150).rates)
+    return school.reopen(day)
+
+
+def test_held_cheques_leave_only_what_they_do_not_cover_to_remind(school: School) -> None:
+    app = start_school(school)
+    school.import_list("Prénom;Nom;Tarif\nEmma;Durand;Adulte\n")
+    emma = school.find("Emma")
+    school.pay("Emma", 40, method=CHEQUE, deposit_from=date(2027, 3, 1))
+    assert app.dues.prepare_reminders().debtors[emma].owed == 20
+    school.pay("Emma", 20, method=CHEQUE, deposit_from=date(2027, 4, 1))
+    assert not app.dues.prepare_reminders().debtors
+
+    app = school.reopen("2027-09-20")
+    assert app.dues.dues_status(emma).standing is DuesStatus.TO_RENEW
+    school.pay("Emma", 5, year=2027)
+    debtor = app.dues.prepare_reminders().debtors[emma]
+    assert [(due.year, due.balance) for due in debtor.dues] == [(2027, 55)]
+    assert debtor.find_hold(app.today, is_notice=False) is None
+    school.deposit("2027-09-21")
+    assert school.app.dues.dues_status(emma, date(2027, 1, 1)).standing is DuesStatus.CHEQUES_HELD
+
+
+@pytest.mark.parametrize("day", ["2026-09-01", "2026-11-20"])
+@pytest.mark.parametrize("is_balance_first", [False, True])
+def test_undated_payments_are_part_of_the_opening_balance_of_that_day(
+    school: School, day: str, is_balance_first: bool
+) -> None:
+    app = start_school(school, day)
+    opening = SaveAccount(name="Courant", opening_balance=Decimal(1360), opened_on=app.today)
+    if is_balance_first:
+        app.ledger.save_account(opening)
+    school.import_list("Prénom;Nom;Tarif;Cotisation payée\nEmma;Durand;Adulte;oui\n")
+    if not is_balance_first:
+        app.ledger.save_account(opening)
+    assert (app.ledger.accounts()[0].balance, app.ledger.report().income) == (1360, 60)
+
+
+def test_a_season_paid_on_both_merged_records_pays_the_next_one(school: School) -> None:
+    start_school(school)
+    school.import_list("Prénom;Nom;Tarif;Cotisation payée\nEmma;Durand;Adulte;oui\nManou;Petit;Adulte;oui\n")
+    app = school.reopen("2027-09-20")
+    school.pay("Emma", 5, year=2027)
+    merge_id = merge(app, school.find("Emma"), school.find("Manou"))
+    assert (school.list_debts(), app.dues.season_list().totals.credit) == ({}, 5)
+    app.merge.unmerge(merge_id)
+    assert (school.list_debts(), app.dues.season_list().totals.credit) == ({"Emma": 55}, 0)

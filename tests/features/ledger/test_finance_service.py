@@ -66,6 +66,13 @@ def test_an_opening_balance_includes_the_transactions_before_its_day(book: Appli
     assert read_balances(book) == {"CIC": 1_170}
 
 
+def test_an_opening_balance_is_absent_from_the_report_of_an_earlier_year(book: Application) -> None:
+    first_on = book.ledger.report().period.first_on
+    book.ledger.save_account(SaveAccount(name="CIC", opening_balance=Decimal(1_200), opened_on=first_on))
+    assert [(row.opening, row.closing) for row in book.ledger.report(first_on.year - 1).accounts] == [(0, 0)]
+    assert [(row.opening, row.closing) for row in book.ledger.report().accounts] == [(1_200, 1_200)]
+
+
 @pytest.mark.both_databases
 def test_a_transfer_moves_both_accounts_and_undo_restores_them(book: Application) -> None:
     savings_id = book.ledger.save_account(SaveAccount(name="Livret A", kind=AccountKind.SAVINGS))
