@@ -245,14 +245,14 @@ def test_held_cheques_leave_only_what_they_do_not_cover_to_remind(school: School
     school.import_list("Prénom;Nom;Tarif\nEmma;Durand;Adulte\n")
     emma = school.find("Emma")
     school.pay("Emma", 40, method=CHEQUE, deposit_from=date(2027, 3, 1))
-    assert app.dues.prepare_reminders().debtors[emma].owed == 20
+    assert app.dues_letters.prepare_reminders().debtors[emma].owed == 20
     school.pay("Emma", 20, method=CHEQUE, deposit_from=date(2027, 4, 1))
-    assert not app.dues.prepare_reminders().debtors
+    assert not app.dues_letters.prepare_reminders().debtors
 
     app = school.reopen("2027-09-20")
     assert app.dues.dues_status(emma).standing is DuesStatus.TO_RENEW
     school.pay("Emma", 5, year=2027)
-    debtor = app.dues.prepare_reminders().debtors[emma]
+    debtor = app.dues_letters.prepare_reminders().debtors[emma]
     assert [(due.year, due.balance) for due in debtor.dues] == [(2027, 55)]
     assert debtor.find_hold(app.today, is_notice=False) is None
     school.deposit("2027-09-21")

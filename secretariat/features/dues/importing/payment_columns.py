@@ -19,7 +19,6 @@ from secretariat.core.money import Currency, parse_amount
 from secretariat.core.text_normalization import NO_WORDS, YES_WORDS, normalize
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.ledger.rules import ZERO, PaymentMethod
-from secretariat.features.ledger.rules.means_names import find_common_means
 from secretariat.features.members.importing.cell_parsers import has_month_first, swap_month_and_day
 from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.header_detection import split_header_words
@@ -827,9 +826,7 @@ def _mentions_dues(subject: str) -> bool:
     return bool((_DUES - _PRICES | {"renouvellement"}).intersection(split_header_words(subject)))
 
 
-def _parse_method(cell: str) -> PaymentMethod | tuple[PaymentMethod, _ChequeNumber] | _OtherMeans | None:
-    if find_common_means(cell):
-        return _OtherMeans(cell)
+def _parse_method(cell: str) -> PaymentMethod | tuple[PaymentMethod, _ChequeNumber] | None:
     if numbered := _CHEQUE.fullmatch(cell):
         return PaymentMethod.CHEQUE, _ChequeNumber(numbered[1])
     return _METHODS.get(normalize(cell)) or _METHODS.get(normalize(cell).removesuffix("s"))

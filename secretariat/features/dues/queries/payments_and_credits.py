@@ -274,6 +274,7 @@ def load_payment_rows(
                     name,
                     member_number,
                     number,
+                    means_name,
                     cheque_number,
                     bank,
                     reference,
