@@ -12,7 +12,9 @@ from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.dues.service.due_adjustment_and_collection import merge_dues
+from secretariat.features.dues.service.due_changes import use_credits
 from secretariat.features.dues.service.record_following import follow_merge
 from secretariat.features.ledger.models import Invoice
 from secretariat.features.members import queries as members
@@ -100,6 +102,8 @@ class MergeService(BaseService):
             sources = {field.key: command.sources.get(field.key, field.source) for field in differing}
             apply_merge(unit, merge, [key for key, source in sources.items() if source == absorbed.id])
             follow_merge(unit, kept.id)
+            for due in load_unpaid_dues(session, today, Due.party_id == kept.id):
+                use_credits(unit, {due.id: [kept.id]}, today)
             unit.label(N_("Two records of {name} merged"), name=unit.get(Party, kept.id).name)
             if any(
                 change.table == Invoice.__tablename__ and change.operation == "insert" for change in unit.row_changes
