@@ -26,6 +26,7 @@ from secretariat.features.member_directory.member_display_status import (
     MemberStatus,
     format_payment_status,
 )
+from secretariat.features.members.importing.rows import get_default_payment_date
 from secretariat.features.members.rules.errors import NoNameColumnError, NotMemberListError, TicketListError
 
 if TYPE_CHECKING:
@@ -298,7 +299,7 @@ def import_members(context: CommandContext, arguments: Any) -> None:
             echo_error(_format_value_question(question))
     if not arguments.doubtful and any(line.needs_choice for line in (report.lines if report.doubtful else ())):
         echo_error(_("Possible duplicates are skipped. Review them in the window, or add --doubtful to create them."))
-    for note in _iter_import_notes(report, arguments, answers.paid_on or context.app.today):
+    for note in _iter_import_notes(report, arguments, answers.paid_on or get_default_payment_date(context.app.today)):
         (echo_error if arguments.json else echo)(note)
     if arguments.dry_run and not arguments.json:
         echo(_("This was a dry run. Nothing was saved."))

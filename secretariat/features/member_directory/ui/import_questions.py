@@ -19,6 +19,7 @@ from secretariat.features.members.importing.rows import (
     MemberImportSource,
     RateAnswer,
     RateQuestion,
+    get_default_payment_date,
 )
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
@@ -324,7 +325,7 @@ class ImportDuesPrompt(Panel):
         self._asks_date = False
         self._context = context
         self.text = label("", "strong", wrap=True)
-        self.paid_on = DateEdit(DateTense.PAST, context.today(), today=context.today)
+        self.paid_on = DateEdit(DateTense.PAST, get_default_payment_date(context.today()), today=context.today)
         self.paid_on.setFixedWidth(theme.current().px(140))
         self._date_label = label(_("Date of the payments"), "small")
         self._date_label.setBuddy(self.paid_on)

@@ -109,6 +109,7 @@ from secretariat.features.members.importing.rows import (
     ListedPaymentsSummary,
     ListedSeasonSummary,
     MemberImportAction,
+    get_default_payment_date,
 )
 from secretariat.features.members.importing.wrong_file_detection import (
     build_no_name_error,
@@ -834,7 +835,7 @@ class MemberImporter:
 
     def write(self, unit: WriteUnit) -> None:
         """Insert the new members, then apply the changes and payments. Raises if the progress is cancelled."""
-        paid_on = self._answers.paid_on or self._today
+        paid_on = self._answers.paid_on or get_default_payment_date(self._today)
         if paid_on > self._today:
             raise UserError(N_("The date of the payments is in the future. Choose today or an earlier day."))
         for name, kind in self._new_fields.items():

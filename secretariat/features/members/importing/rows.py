@@ -6,7 +6,7 @@ import enum
 from collections.abc import Callable, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
 from typing import overload
@@ -370,3 +370,9 @@ class LazyLines(Sequence[ImportLine]):
         if line is None:
             line = self._cache[index] = self._build_line(range(len(self))[index])
         return line
+
+
+def get_default_payment_date(today: date) -> date:
+    """Return the date proposed for the payments that a list does not date."""
+    # They were made before the import, so an opening balance of this morning includes them.
+    return today - timedelta(days=1)
