@@ -103,7 +103,8 @@ def _restate_later_openings(unit: WriteUnit, until: date) -> None:
 
     Earlier balances are computed backwards from an opening, so a transaction entered before it would change them.
     """
-    first_on, balances = until + timedelta(days=1), load_account_balances(unit.session, until)
+    first_on = until + timedelta(days=1)
+    balances = load_account_balances(unit.session, until, date.max)
     for account in unit.session.scalars(select(Account).where(Account.opened_on > first_on)).all():
         if (account.opening_counts_from or date.min) <= until:
             account.opened_on, account.opening_balance = first_on, balances[account.id]

@@ -53,6 +53,8 @@ class Account(Record):
     opening_balance: Mapped[Decimal] = mapped_column(Cents, default=ZERO)
     opened_on: Mapped[date | None] = mapped_column(default=None)
     opening_counts_from: Mapped[date | None] = mapped_column(default=None)
+    # An upgrade sets this so that locked totals stay: the opening balance shows even before the account is in use.
+    shows_opening_early: Mapped[bool] = mapped_column(default=False)
     number: Mapped[str] = mapped_column(default="")
     currency: Mapped[str] = mapped_column(default="")
     is_closed: Mapped[bool] = mapped_column(default=False)

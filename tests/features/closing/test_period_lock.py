@@ -304,6 +304,7 @@ def test_an_opening_balance_dated_after_the_lock_does_not_move_the_locked_year(
 ) -> None:
     prepare_with_dues(app)
     clock.instant = JANUARY
+    app.ledger.save_transaction(build_expense(app))
     app.ledger.save_transaction(build_expense(app, paid_on=date(2028, 1, 5)))
     save_opening(app, 1000, date(2028, 1, 15))
     lock(app, clock)

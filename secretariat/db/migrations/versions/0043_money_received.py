@@ -8,6 +8,7 @@ down_revision = "0042"
 
 
 def upgrade() -> None:
+    _keep_locked_openings()
     _add_invoice_items()
 
 
@@ -33,3 +34,13 @@ def _add_invoice_items() -> None:
     op.drop_index("ix_invoice_receivable_id", "invoice")
     with op.batch_alter_table("invoice", table_kwargs={"sqlite_autoincrement": True}) as batch:
         batch.drop_column("receivable_id")
+
+
+def _keep_locked_openings() -> None:
+    """Mark the opening balances that a locked period may show before their date, so that its totals stay."""
+    column = sa.Column("shows_opening_early", sa.Boolean(), nullable=False, server_default=sa.false())
+    op.add_column("bank_account", column)
+    op.execute(
+        "UPDATE bank_account SET shows_opening_early = TRUE"
+        " WHERE opened_on IS NOT NULL AND EXISTS (SELECT 1 FROM books_lock WHERE unlocked_on IS NULL)"
+    )

@@ -57,10 +57,18 @@ def load_account_balances(session: Session, on: date = LATEST, period_end: date 
     balances = {}
     for account in session.scalars(select(Account)):
         balances[account.id] = _sum_until(movements[account.id], on)
-        if account.opened_on is not None and (account.opening_counts_from or date.min) <= (period_end or on):
+        if account.opened_on is not None and _counts_opening(account, movements[account.id], period_end or on):
             included = _sum_until(movements[account.id], account.opened_on - timedelta(days=1))
             balances[account.id] += account.opening_balance - included
     return balances
+
+
+def _counts_opening(account: Account, movements: list[tuple[date, Decimal]], period_end: date) -> bool:
+    """Return whether a period shows an account's opening balance: not if it ends before the account is in use."""
+    if period_end < (account.opening_counts_from or date.min):
+        return False
+    is_in_use = (account.opened_on or date.max) <= period_end or any(day <= period_end for day, _amount in movements)
+    return is_in_use or account.shows_opening_early
 
 
 def _sum_until(movements: list[tuple[date, Decimal]], on: date) -> Decimal:
