@@ -36,9 +36,9 @@ from secretariat.features.bank.ui.statement_and_balance_pane import AccountPane
 from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.committees.ui.shared.officers_dialog import OfficersForm
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
-from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow, OtherMemberLine
 from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
+from secretariat.features.dues.ui.payment_form import OtherMemberLine, PaymentForm
 from secretariat.features.dues.ui.scale_amounts_editor import BracketRow
 from secretariat.features.dues.ui.shared.rates_editor import RateLine
 from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAccountDialog
@@ -106,7 +106,7 @@ MONEY_ELSEWHERE = {
     RateLine: "sent with the page that holds the rates",
     PaymentPanel: "in the form of that file",
     OtherMemberLine: "sent with the row of the pile",
-    BatchEntryRow: "test_payment_batch.py: double clicks and doubled keys",
+    PaymentForm: "test_payment_batch.py: double clicks and doubled keys",
     PaymentBatchSummary: "compared with the pile",
     ProjectForms._build_money_edit: "in the forms of that file",
 }

@@ -10,8 +10,8 @@ from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
-from PySide6.QtCore import QSize, Signal
-from PySide6.QtWidgets import QLineEdit, QPushButton
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QLineEdit
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
@@ -23,6 +23,7 @@ from secretariat.features.ledger.commands import SaveFinanceCategory, SaveReceiv
 from secretariat.features.ledger.rows import ReceivableRow, TransactionFilter, TransactionRow
 from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKind, PaymentMethod, ReceivableKind
 from secretariat.features.ledger.ui.shared.pickers import AccountComboBox, CategoryComboBox
+from secretariat.features.ledger.ui.shared.receipt_button import ReceiptButton
 from secretariat.features.members.rows import PayerRow
 from secretariat.ui.kit.record_form import RecordForm, open_record_dialog
 from secretariat.ui.page_base import Page
@@ -85,33 +86,6 @@ class CounterpartyEdit(QLineEdit):
     def check(self, _value: object) -> tuple[str, str] | None:
         """Say that a name was not recognised, since a misspelt member would go unnoticed."""
         return ("help", _("This name is not a member’s. It is kept as you typed it.")) if self.other_name else None
-
-
-class ReceiptButton(QPushButton):
-    """Choose a file; the value is its path, or an empty string."""
-
-    value_changed = Signal(object)
-
-    def __init__(self, page: Page, current_name: str) -> None:
-        super().__init__()
-        self._page, self._current_name = page, current_name
-        self.setProperty("kind", "secondary")
-        self.setAutoDefault(False)
-        self.setMinimumWidth(120)  # a long file name must not widen the form
-        self.set_value("")
-        self.clicked.connect(self._choose)
-
-    def value(self) -> str:
-        return self._path
-
-    def set_value(self, path: str) -> None:
-        self._path = path
-        self.setText((Path(path).name or self._current_name or _("Choose a file…")).replace("&", "&&"))
-
-    def _choose(self) -> None:
-        if path := self._page.context.ask_open(self, _("Attach a receipt")):
-            self.set_value(str(path))
-            self.value_changed.emit(path)
 
 
 class BookForm(RecordForm):
@@ -301,7 +275,9 @@ class TransactionForm(BookForm):
         self.add_event(self._event_id)
         self.add_text("note", _("Note"), edited.note if edited else "")
         self.add(
-            "receipt", _("Supporting document"), ReceiptButton(self.setting.page, edited.receipt_name if edited else "")
+            "receipt",
+            _("Supporting document"),
+            ReceiptButton(self.setting.page.context, edited.receipt_name if edited else ""),
         )
         self._optional_keys = list(self.fields)[first_optional:]
         event = dict(self.setting.choices.events).get(self._event_id or 0)

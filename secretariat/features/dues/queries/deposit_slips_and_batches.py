@@ -15,7 +15,6 @@ from secretariat.features.dues.queries.other_debts import is_other_debt
 from secretariat.features.dues.queries.payments_and_credits import (
     build_payment_part,
     join_part_names,
-    load_bank_names,
 )
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
     DepositSlipRow,
@@ -195,7 +194,6 @@ def load_payment_batch_detail(session: Session, on: date, ids: Collection[int]) 
         waiting=load_undeposited_cheques(session, on, ids),
         deposit_slips=load_deposit_slip_rows(session, DepositSlip.cancelled_on.is_(None), limit=_LATEST_DEPOSIT_SLIPS),
         number=format_deposit_slip_number(on, year_count + 1),
-        banks=load_bank_names(session),
         currency=load_currency(session).code,
         on=on,
     )

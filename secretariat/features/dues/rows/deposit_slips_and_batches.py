@@ -11,7 +11,7 @@ from secretariat.core.text_normalization import name_key
 from secretariat.features.dues.rows import PaymentPart
 from secretariat.features.dues.rules import Charge
 from secretariat.features.ledger.rows import FinanceCategoryRow
-from secretariat.features.ledger.rules import ZERO, AccountKind, PaymentMethod
+from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKey, PaymentMethod
 
 PayerKey = int | str
 """A party id, or the ``name_key`` of somebody who is not in the directory."""
@@ -39,6 +39,8 @@ class PayerAccount:
     bank_year: int = 0
     paid_by: Mapping[str, int] = field(default_factory=dict)
     search_key: str = ""
+    invoice_numbers: Mapping[int, str] = field(default_factory=dict)  # by receivable id
+    housemate_ids: tuple[int, ...] = ()
 
     @property
     def remaining(self) -> Decimal:
@@ -82,6 +84,7 @@ class PaymentBatchLine:
     shares: tuple[PaymentShare, ...]
     account_id: int | None = None
     deposit_from: date | None = None
+    description: str = ""
 
     @property
     def parts(self) -> tuple[PaymentPart, ...]:
@@ -146,21 +149,40 @@ class PaymentBatchDetail:
     waiting: UndepositedCheques
     deposit_slips: tuple[DepositSlipRow, ...]
     number: str
-    banks: tuple[str, ...]
     currency: str
     on: date
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentDestinations:
-    """Hold the open accounts as (id, name, kind), oldest first, and the categories of income other than dues."""
+    """Hold the open accounts as (id, name, kind), oldest first, the categories other than dues, and known banks."""
 
     accounts: tuple[tuple[int, str, AccountKind], ...] = ()
     categories: tuple[FinanceCategoryRow, ...] = ()
+    banks: tuple[str, ...] = ()
+    currency: str = "EUR"
+
+    def find_category_id(self, key: CategoryKey) -> int | None:
+        return next((category.id for category in self.categories if category.key is key), None)
+
+    def find_method(self, account_id: int | None) -> PaymentMethod | None:
+        """Return the usual means of payment into an account, or None without one."""
+        methods = {
+            AccountKind.CASH: PaymentMethod.CASH,
+            AccountKind.CHEQUES: PaymentMethod.CHEQUE,
+            AccountKind.ONLINE: PaymentMethod.CARD,
+            AccountKind.VOUCHERS: PaymentMethod.VOUCHER,
+        }
+        kinds = (kind for id_, _name, kind in self.accounts if id_ == account_id)
+        return next((methods.get(kind, PaymentMethod.TRANSFER) for kind in kinds), None)
 
     def list_accounts(self, method: PaymentMethod) -> list[tuple[int, str]]:
         """List the accounts that a means of payment can reach as (id, name), the default one first."""
-        kinds = {PaymentMethod.CASH: [AccountKind.CASH], PaymentMethod.CARD: [AccountKind.BANK, AccountKind.ONLINE]}
+        kinds = {
+            PaymentMethod.TRANSFER: [AccountKind.BANK, AccountKind.SAVINGS],
+            PaymentMethod.CASH: [AccountKind.CASH],
+            PaymentMethod.CARD: [AccountKind.BANK, AccountKind.ONLINE],
+        }
         return [
             (id_, name)
             for wanted in kinds.get(method, [AccountKind.BANK])

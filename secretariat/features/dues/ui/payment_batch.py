@@ -2,46 +2,35 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from functools import partial
 
 from PySide6.QtCore import QPoint, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut
+from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QAbstractItemView, QMenu, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money
-from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import CorrectPayment, RecordPayment
-from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
     DepositSlipRow,
-    PayerAccount,
-    PayerKey,
     PaymentBatchDetail,
     PaymentBatchLine,
-    PaymentDestinations,
 )
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
-from secretariat.features.dues.ui.payment_batch_entry_row import (
-    BatchEntry,
-    BatchEntryRow,
-    build_correction_entry,
-    can_correct_in_row,
-)
-from secretariat.features.dues.ui.payment_batch_payer_field import PayerCache
 from secretariat.features.dues.ui.payment_batch_summary import (
     PaymentBatchSummary,
     batch_columns,
     number_batch_lines,
     sum_batch_lines,
 )
+from secretariat.features.dues.ui.payment_entry import PaymentEntry, build_correction_entry, can_correct_in_row
+from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.ledger.rules import PaymentMethod
-from secretariat.features.members.rows import PayerRow
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -69,28 +58,19 @@ class PaymentBatchView(QWidget):
     def __init__(self, context: UiContext) -> None:
         super().__init__()
         self._context, self._app = context, context.opened
-        self._cache, self.column_context = PayerCache(), DuesColumnContext()
+        self.column_context = DuesColumnContext()
         self._detail: PaymentBatchDetail | None = None
         self._ids, self._added_ids = set[int](), set[int]()
-        self._deferred: list[tuple[BatchEntry, UserError | None]] = []  # shown once the entry row is empty
+        self._deferred: list[tuple[PaymentEntry, UserError | None]] = []  # shown once the entry row is empty
         self._pending_saves, self._is_print_pending, self._is_creating_deposit = 0, False, False
-        self._excluded_payment_id: int | None = None
-        self.row = BatchEntryRow(self._cache, self, context.today)
+        self.row = PaymentForm(context, self)
         self.model = RowTableModel(batch_columns(self.column_context))
         self.table = RowTableView(self.model, row_height=48, name=_("Payments entered"))
         self.total = PaymentBatchSummary(self)
         self._build()
         self._connect()
-        self._payers = LiveQuery(self, context, lambda app: app.dues.payers(), self._show_payers)
-        self._accounts_query, self.live = LiveQuery(self, context), LiveQuery(self, context)
-        self._accounts_query.find_incremental_query = lambda changes: (
-            None if self._excluded_payment_id else self._cache.get_partial_reload(changes)
-        )
-        self._load_accounts(None)
+        self.live = LiveQuery(self, context)
         self._load_batch()
-        self._destinations = LiveQuery(
-            self, context, lambda app: app.dues.payment_destinations(), self._show_destinations
-        )
 
     def _build(self) -> None:
         self.back = icon_button("back", _("Back to the payments"), on=self.closed.emit, key="Esc")
@@ -136,15 +116,6 @@ class PaymentBatchView(QWidget):
         total.reprint_requested.connect(self._print)
         total.undo_requested.connect(self._undo)
         total.payment_requested.connect(self.payment_requested)
-        for key, call in (
-            ("Alt+A", entry_row.add_other_member),
-            ("Alt+D", entry_row.add_income),
-            ("Alt+P", entry_row.defer_deposit),
-        ):
-            shortcut = QShortcut(QKeySequence(key), self)
-            shortcut.setContext(Qt.ShortcutContext.WidgetWithChildrenShortcut)
-            shortcut.activated.connect(lambda call=call: self._context.check_permission(Permission.MONEY) and call())
-            shortcut.activatedAmbiguously.connect(call)  # while the menus are shown
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Replace the side panel, footer and table header with a totals bar in a narrow window."""
@@ -161,35 +132,11 @@ class PaymentBatchView(QWidget):
         ids = frozenset(self._ids)
         self.live.set_query(lambda app: app.dues.payment_batch(ids), self._show_detail)
 
-    def _load_accounts(self, without: int | None) -> None:
-        self._excluded_payment_id = without
-        self._accounts_query.set_query(
-            lambda app: (app.dues.payer_accounts(without), app.association.detail().currency), self._on_accounts_loaded
-        )
-
-    def _show_payers(self, payers: Sequence[PayerRow]) -> None:
-        self._cache.payers = payers
-        self.row.name.update_suggestions()
-
-    def _show_destinations(self, destinations: PaymentDestinations) -> None:
-        self._cache.destinations = destinations
-        self.row.update_hints()
-
-    def _on_accounts_loaded(self, loaded: tuple[Mapping[PayerKey, PayerAccount], str]) -> None:
-        is_first = self._cache.accounts is None
-        self._cache.accounts, self._cache.currency = loaded
-        if is_first:
-            self.row.amount.set_currency(get_currency(self._cache.currency))
-            self.row.name.update_suggestions()  # the user may have typed before the accounts were loaded
-        self.row.update_hints()
-
     def _show_detail(self, detail: PaymentBatchDetail) -> None:
         if self._detail is not None and self._detail.on == self.row.paid_on.value():  # the window stayed open overnight
             self.row.paid_on.set_value(detail.on)
         self._detail = detail
         self.column_context.currency, self.column_context.today = detail.currency, detail.on
-        if self.row.banks.stringList() != list(detail.banks):
-            self.row.banks.setStringList(list(detail.banks))
         self._update_list()
 
     @property
@@ -235,14 +182,15 @@ class PaymentBatchView(QWidget):
 
     # Recording
 
-    def _record(self, entry: BatchEntry, command: RecordPayment) -> None:
+    def _record(self, entry: PaymentEntry, command: RecordPayment) -> None:
         """Save a payment in the background while the next is typed; on failure it returns to the row."""
         dues, corrected, is_answered = self._app.dues, entry.corrected, False
+        self.row.show_entry(PaymentEntry(method=entry.method, paid_on=entry.paid_on))
 
-        def work(_progress: object) -> int:
+        def work(_progress: object) -> list[int]:
             if corrected is None:
-                return dues.record_payment(command)
-            return dues.correct_payment(CorrectPayment(id=corrected.id, version=corrected.version, payment=command))
+                return dues.receive_payment(command)
+            return [dues.correct_payment(CorrectPayment(id=corrected.id, version=corrected.version, payment=command))]
 
         def on_result(error: UserError | None) -> None:
             nonlocal is_answered
@@ -255,14 +203,14 @@ class PaymentBatchView(QWidget):
                         "The payment from {name} was not recorded. It will be shown again after this one. {reason}"
                     )
                     self._context.notify(message.format(name=entry.payer.name, reason=error), kind="warning")
-                self._accounts_query.reload()
+                self.row.accounts_query.reload()
 
-        def on_done(payment_id: int) -> None:
+        def on_done(payment_ids: list[int]) -> None:
             on_result(None)
             self._deferred = [deferred for deferred in self._deferred if deferred[0].operation != entry.operation]
             if self.row.read_entry().operation == entry.operation:  # the save was retried after a failure
-                self.row.show_entry(BatchEntry(method=entry.method, paid_on=None))
-            self._ids.add(payment_id)
+                self.row.show_entry(PaymentEntry(method=entry.method, paid_on=None))
+            self._ids.update(payment_ids)
             self._load_batch()
 
         def on_ended() -> None:
@@ -288,35 +236,13 @@ class PaymentBatchView(QWidget):
             if entry.payer is None:
                 self._restore_deferred()
         corrected = self.row.read_entry().corrected
-        if (without := corrected.id if corrected else None) != self._excluded_payment_id:
-            self._load_accounts(without)
+        self.row.exclude_payment(corrected.id if corrected else None)
 
     # User actions
 
     def new_record(self) -> None:
         """Focus the name field for the next payment."""
         self.row.focus(self.row.name)
-
-    def collect(self, receivable_id: int) -> None:
-        """Fill the row with a payment of what is left on a receivable; a payment being typed comes back after it."""
-
-        def show(debt: DueRow | None) -> None:
-            if debt is None:
-                self._context.notify(_("There is nothing left to pay."), kind="refused")
-                return
-            if not self.row.is_blank:
-                self._deferred.append((self.row.read_entry(), None))
-            payer = self._cache.build_choice(max(debt.party_id, 0) or None, debt.name)
-            method = self.row.method.value()
-            self.row.show_entry(
-                BatchEntry(method=method, paid_on=None, payer=payer, amount=debt.balance, first_id=debt.id)
-            )
-            self.row.focus(self.row.amount)
-
-        def find() -> None:
-            act(self._context, lambda _progress: self._app.dues.find_debt(receivable_id), on_done=show, owner=self)
-
-        self._accounts_query.call_when_loaded(find)
 
     def edit_record(self) -> None:
         """Load the selected payment, or the last one entered, into the entry row for correction (F2)."""
@@ -331,8 +257,8 @@ class PaymentBatchView(QWidget):
         else:
             if self.row.read_entry().corrected is None:
                 self._deferred.append((self.row.read_entry(), None))
-            self.row.show_entry(build_correction_entry(line, self._cache))
-            self._load_accounts(line.id)
+            self.row.show_entry(build_correction_entry(line, self.row.cache))
+            self.row.exclude_payment(line.id)
 
     @needs(Permission.MONEY)
     def _remove_line(self, line: PaymentBatchLine) -> None:
@@ -367,7 +293,7 @@ class PaymentBatchView(QWidget):
     def _make_deposit_slip(self) -> None:
         lines = self.lines()
         cheques = [cheque for cheque in lines if cheque.kept_until is None]
-        ids, banks = [cheque.id for cheque in cheques], self._cache.destinations.list_accounts(PaymentMethod.CHEQUE)
+        ids, banks = [cheque.id for cheque in cheques], self.row.cache.destinations.list_accounts(PaymentMethod.CHEQUE)
 
         def on_created(deposit_slip: DepositSlipRow) -> None:
             # Keep the ids of deposited cheques, so that they reappear if the slip is undone.
@@ -435,6 +361,8 @@ class PaymentBatchView(QWidget):
         menu.addAction(
             f"{self.row.defer_link.text()}\tAlt+P", self.row.defer_deposit, needs=Permission.MONEY
         ).setEnabled(self.is_cheques)
+        if not self.row.cheques_link.isHidden():
+            menu.addAction(self.row.cheques_link.text(), self.row.add_cheque, needs=Permission.MONEY)
         self.total.fill_menu(menu)
         return menu
 
@@ -454,7 +382,7 @@ class PaymentBatchView(QWidget):
     def on_escape(self) -> None:
         """Cancel a correction, else return to the entry row, else leave the screen, keeping the input."""
         if self.row.read_entry().corrected is not None:
-            self.row.show_entry(BatchEntry(method=self.row.method.value(), paid_on=None))
+            self.row.show_entry(PaymentEntry(method=self.row.method.value(), paid_on=None))
             self._restore_deferred()
         elif self.table.hasFocus() and self._context.can_write(Permission.MONEY):
             self.new_record()

@@ -1,4 +1,4 @@
-"""Provide the payer field of batch entry, which suggests debtors first and accepts with Enter.
+"""Provide the payer field of the payment form, which suggests debtors first and accepts with Enter.
 
 The suggestions overlay the screen and never take the focus, so that no keystroke is lost when typing ahead.
 """
@@ -18,7 +18,7 @@ from secretariat.application import Application
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
-from secretariat.core.text_normalization import collapse_spaces, name_key, parse_search_terms, search_key
+from secretariat.core.text_normalization import collapse_spaces, is_same_name, name_key, parse_search_terms, search_key
 from secretariat.db.change_feed import Changes
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
     PayerAccount,
@@ -28,6 +28,7 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
 )
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
 from secretariat.features.dues.text import format_debt_names
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_search_field import format_payer_label, matches_word_prefixes
 from secretariat.ui import theme
@@ -46,12 +47,15 @@ class PayerCache:
 
     payers: Sequence[PayerRow] = ()
     accounts: Mapping[PayerKey, PayerAccount] | None = None
-    currency: str = "EUR"
     destinations: PaymentDestinations = field(default_factory=PaymentDestinations)
+
+    @property
+    def currency(self) -> str:
+        return self.destinations.currency
 
     def get_partial_reload(self, changes: Changes) -> Callable[[Application], Any] | None:
         """Return a query that reloads only the payers affected by a few payments; None for a full reload."""
-        accounts, code = self.accounts, self.currency
+        accounts = self.accounts
         payments, dues = changes.tables.get("payment", frozenset()), changes.tables.get("due", frozenset())
         if (
             accounts is None
@@ -59,7 +63,7 @@ class PayerCache:
             or changes.tables.keys() - PAYMENT_TABLES
         ):
             return None
-        return lambda app: ({**accounts, **app.dues.reload_payer_accounts(payments, dues)}, code)
+        return lambda app: {**accounts, **app.dues.reload_payer_accounts(payments, dues)}
 
     def get_account(self, payer: PayerChoice | PayerRow | None) -> PayerAccount:
         """Return a payer's open debts and payment habits; an empty account for an unknown payer."""
@@ -81,8 +85,10 @@ class PayerCache:
         return [*self.payers, *others]
 
     def build_choice(self, party_id: int | None, name: str) -> PayerChoice:
-        text = next((format_payer_label(payer) for payer in self.payers if payer.party_id == party_id), name)
-        return PayerChoice(party_id=party_id, name=name, display_text=text)
+        for payer in self.payers:
+            if payer.party_id == party_id:
+                return PayerChoice(party_id=party_id, name=payer.name, display_text=format_payer_label(payer))
+        return PayerChoice(party_id=party_id, name=name, display_text=name)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -92,6 +98,7 @@ class PayerChoice:
     party_id: int | None
     name: str
     display_text: str
+    debt_ids: tuple[int, ...] = ()  # to pay first, such as those of the invoice whose number was typed
 
 
 class _PayerSuggestionDelegate(QStyledItemDelegate):
@@ -121,7 +128,7 @@ class _PayerSuggestionDelegate(QStyledItemDelegate):
             )
 
 
-class BatchPayerEdit(QLineEdit):
+class PayerNameEdit(QLineEdit):
     """Choose a payer from suggestions drawn over ``screen``.
 
     Emits ``chosen`` when ``choice`` is set, and ``dropped`` when the user types over it. A field for an additional
@@ -132,7 +139,7 @@ class BatchPayerEdit(QLineEdit):
     chosen = Signal()
     dropped = Signal()
 
-    def __init__(self, cache: PayerCache, screen: QWidget, payer: BatchPayerEdit | None = None) -> None:
+    def __init__(self, cache: PayerCache, screen: QWidget, payer: PayerNameEdit | None = None) -> None:
         super().__init__()
         self._cache, self._screen, self._payer = cache, screen, payer
         self._matches: list[PayerChoice] = []
@@ -192,6 +199,21 @@ class BatchPayerEdit(QLineEdit):
         self.chosen.emit()
         return True
 
+    def accept_text(self) -> None:
+        """Take a name that was typed without choosing: the only payer who bears it, or else somebody unknown."""
+        text = collapse_spaces(self.text())
+        if self.choice is None and text:
+            ids = [payer.party_id or None for payer in self._cache.list_payers() if is_same_name(payer.name, text)]
+            self.set_choice(self._cache.build_choice(ids[0] if len(ids) == 1 else None, text))
+
+    def _find_invoiced(self, payer: PayerRow) -> tuple[int, ...]:
+        """Return the ids of a payer's debts on the invoice whose number was typed instead of a name."""
+        words = parse_search_terms(self.text())
+        if all(word in payer.search_key for word in words):
+            return ()
+        numbers = self._cache.get_account(payer).invoice_numbers
+        return tuple(id_ for id_, number in numbers.items() if all(word in search_key(number) for word in words))
+
     def update_suggestions(self) -> None:
         """Suggest the members that match the text; fuzzy matches are never preselected."""
         cache, words, text = self._cache, parse_search_terms(self.text()), collapse_spaces(self.text())
@@ -210,7 +232,12 @@ class BatchPayerEdit(QLineEdit):
             near = find_similar_names(text, (payer.name for payer in others))
             payers = [payer for payer in others if payer.name in near][: _MAX_SUGGESTIONS - 1]
         self._matches = [
-            PayerChoice(party_id=payer.party_id or None, name=payer.name, display_text=format_payer_label(payer))
+            PayerChoice(
+                party_id=payer.party_id or None,
+                name=payer.name,
+                display_text=format_payer_label(payer),
+                debt_ids=self._find_invoiced(payer),
+            )
             for payer in payers
         ]
         lines = [self._format_suggestion(payer, is_near=not matches) for payer in payers]
@@ -243,6 +270,11 @@ class BatchPayerEdit(QLineEdit):
 
     def _format_suggestion(self, payer: PayerRow, *, is_near: bool) -> str:
         account, title = self._cache.get_account(payer), format_payer_label(payer)
+        if invoiced_ids := self._find_invoiced(payer):
+            balance = sum((due.balance for due in account.dues if due.id in invoiced_ids), ZERO)
+            numbers = ", ".join(sorted({account.invoice_numbers[id_] for id_ in invoiced_ids}))
+            invoice = _("Invoice {number}", number=numbers)
+            return "\n".join((title, invoice, format_money(balance, self._cache.currency)))
         expected = [due.id for due in account.dues if due.id in account.expected or not due.is_due]
         detail = format_account_debts(account, expected) or format_no_dues_reason(account)
         if account.paid_by and account.dues:

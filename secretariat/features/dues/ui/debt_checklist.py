@@ -1,0 +1,141 @@
+"""Let the user tick the seasons, places and housemates' dues that a payment is for."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from decimal import Decimal
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QCheckBox, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_list, format_money
+from secretariat.features.dues.rows import OpenDue, PaymentDraft
+from secretariat.features.dues.rules import PaymentSplit
+from secretariat.features.dues.ui.payment_entry import TickedDebts
+from secretariat.features.ledger.rules import ZERO
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import (
+    clear_layout,
+    column,
+    label,
+    row,
+)
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.layout_containers import Panel
+
+
+class _AllocationLine(QWidget):
+    """Show one due with its part of the payment and its remaining balance."""
+
+    ticked = Signal()
+
+    def __init__(self, due: OpenDue, *, can_untick: bool, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.due = due
+        self.box = QCheckBox(self)
+        self.box.setVisible(can_untick or not due.is_proposed)
+        name = f"{due.label} · {due.housemate}" if due.housemate else due.label
+        self.box.setAccessibleName(_("Pay {reference}", reference=name))
+        self.setToolTip(due.reference)
+        self.box.toggled.connect(lambda _on: self.ticked.emit())
+        self.part = label("", "strong")
+        self.rest = label("", "strong")
+        self.setLayout(
+            row(
+                self.box,
+                (ElidedLabel(name, "small"), 1),
+                self.part,
+                4,
+                self.rest,
+                spacing=6,
+            )
+        )
+
+    def show_allocation(self, part: Decimal, balance: Decimal, currency: str) -> None:
+        """Show the amount allocated to the due and the remaining balance."""
+        rest = balance - part
+        self.part.setText(format_money(part, currency) if part else "—")
+        is_owed = part > 0 or self.due.charge.id > 0  # a season to renew is no debt until it is paid for
+        self.rest.setText(format_money(rest, currency) if is_owed else "")
+        set_prop(self.rest, tone="" if rest else "ok")
+
+
+class DebtChecklist(Panel):
+    """Show a payer's open dues, oldest first, then places and sales; unticked ones get no part of the payment."""
+
+    ticked = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__("soft", margins=(12, 6, 12, 6), spacing=4, parent=parent)
+        self._draft: PaymentDraft | None = None
+        self._lines: list[_AllocationLine] = []
+        self._balance_header = label(_("Balance after"), "small")
+        self.add(row(label(_("Allocated to"), "small"), None, self._balance_header))
+        self._box = column(spacing=0)
+        self.add(self._box)
+        self.hint_label = label("", "small", wrap=True)
+        self.add(self.hint_label)
+        self.hide()
+
+    def set_draft(self, draft: PaymentDraft | None) -> None:
+        """Show a member's open dues, or hide the card for None; what the user ticked or unticked stays so."""
+        is_same_payer = self._draft is not None and draft is not None and self._draft.party_id == draft.party_id
+        choices = {
+            line.due.charge.id: line.box.isChecked()
+            for line in self._lines
+            if is_same_payer and line.box.isChecked() != line.due.is_proposed
+        }
+        self._draft = draft
+        clear_layout(self._box)
+        if draft is None:
+            self._lines = []
+            return
+        own = [due for due in draft.dues if not due.housemate]
+        housemates = sorted((due for due in draft.dues if due.housemate), key=lambda due: due.charge.year)
+        debts = (*own, *draft.others, *housemates)
+        self._lines = [_AllocationLine(due, can_untick=len(debts) > 1) for due in debts]
+        for line in self._lines:
+            line.box.setChecked(choices.get(line.due.charge.id, line.due.is_proposed))
+            line.ticked.connect(self.ticked)
+            self._box.addWidget(line)
+        hint = "" if own or draft.others else _("This member owes nothing.")
+        if draft.credit:
+            hint = " ".join((hint, _("Credit: {amount}.", amount=format_money(draft.credit, draft.currency)))).strip()
+        names = {id_: name for due in own for id_, name in due.enrollees.items() if id_ != draft.party_id}
+        if household := list(names.values()):
+            hint = " ".join((hint, _("Renewing also enrols {names}.", names=format_list(household)))).strip()
+        self.hint_label.setText(hint)
+        self.hint_label.setVisible(bool(hint))
+        self._balance_header.setVisible(bool(debts))
+
+    def _list_ticked(self) -> list[OpenDue]:
+        """List the ticked dues. Each season to renew comes net of the same credit, which only the first can use."""
+        dues = []
+        used = ZERO
+        for due in (line.due for line in self._lines if line.box.isChecked()):
+            taken = ZERO
+            if due.charge.id < 0 and not due.housemate:
+                taken = min(used, due.charge.paid)
+                used += due.charge.paid - taken
+            charge = replace(due.charge, paid=due.charge.paid - taken)
+            dues.append(replace(due, charge=charge, expected=due.expected + taken))
+        return dues
+
+    def value(self) -> TickedDebts | None:
+        """Return what is ticked, or None if no debts are listed."""
+        if self._draft is None:
+            return None
+        dues = self._list_ticked()
+        # A season that leaves the credit to another is paid last, even if the amount is exactly its own.
+        first_ids = tuple(line.due.charge.id for line in self._lines if line.due in dues and not line.due.housemate)
+        return TickedDebts(dues=tuple(dues), first_ids=first_ids, owed=self._draft.owed)
+
+    def show_split(self, split: PaymentSplit) -> None:
+        """Show what each debt receives, and what is then left to pay on it."""
+        if self._draft is None:
+            return
+        ticked = {due.charge.id: due.charge for due in self._list_ticked()}
+        for line in self._lines:
+            charge = ticked.get(line.due.charge.id, line.due.charge)
+            line.show_allocation(split.parts.get(charge.id, ZERO), charge.balance, self._draft.currency)

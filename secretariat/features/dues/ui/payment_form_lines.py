@@ -1,0 +1,215 @@
+"""Provide the optional lines of the payment form: other members, several cheques, other income."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from datetime import date
+from decimal import Decimal
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
+
+from secretariat.core.date_parsing_and_holidays import DateTense, add_months
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.money import Currency, get_currency, round_half_up
+from secretariat.features.dues.commands import Cheque
+from secretariat.features.dues.rows.deposit_slips_and_batches import (
+    PaymentDestinations,
+)
+from secretariat.features.dues.ui.payer_field import (
+    PayerCache,
+    PayerNameEdit,
+)
+from secretariat.features.ledger.rows import FinanceCategoryRow
+from secretariat.features.ledger.rules import ZERO, CategoryKind, PaymentMethod
+from secretariat.features.ledger.ui.shared.receipt_button import ReceiptButton
+from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    icon_button,
+    label,
+    row,
+    set_shown,
+    wrap_layout,
+)
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit, SelectOnFocusEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow
+
+ALIGN_TOP = Qt.AlignmentFlag.AlignTop
+
+
+def align_with_fields(*widgets: QWidget) -> QWidget:
+    """Stack widgets under a blank label, so that they line up with the labelled fields beside them."""
+    return wrap_layout(column(label(" ", "field"), *widgets, None, spacing=4))
+
+
+class OtherMemberLine(QWidget):
+    """Enter another member and its part of a payment, or keep the excess as credit or as a gift instead."""
+
+    closed = Signal()
+    credit_requested = Signal()
+    gift_requested = Signal()
+
+    def __init__(self, cache: PayerCache, screen: QWidget, payer: PayerNameEdit) -> None:
+        super().__init__()
+        self.name, self.part = PayerNameEdit(cache, screen, payer), MoneyEdit(currency=get_currency(cache.currency))
+        self.name_field, self.part_field = FieldRow(_("Also pays for"), self.name), FieldRow(_("Its part"), self.part)
+        self.credit = button("", "link", on=self.credit_requested.emit)
+        self.gift = button(_("The rest is a gift"), "link", on=self.gift_requested.emit)
+        self.remove = icon_button("x", _("Remove this line"), on=self.closed.emit)
+        rest = align_with_fields(wrap_layout(row(self.remove, self.credit, self.gift, None)))
+        layout = row((self.name_field, ALIGN_TOP), (self.part_field, ALIGN_TOP), (rest, 1), spacing=12)
+        self.setLayout(layout)
+
+    @property
+    def is_blank(self) -> bool:
+        return not (self.name.text().strip() or self.part.text().strip())
+
+
+class DeferredDepositLine(QWidget):
+    """Enter the date from which a cheque may be deposited."""
+
+    closed = Signal()
+
+    def __init__(self, today: Callable[[], date]) -> None:
+        super().__init__()
+        self.day = DateEdit(DateTense.COMING, today=today)
+        self.field = FieldRow(_("To be banked from"), self.day)
+        self.field.setFixedWidth(280)
+        self.remove = icon_button("x", _("Bank it with the others"), on=self.closed.emit)
+        self.setLayout(row((self.field, ALIGN_TOP), align_with_fields(self.remove), None, spacing=12))
+
+
+class ChequeLine(QWidget):
+    """Enter one of the cheques of a payment."""
+
+    def __init__(self, rank: int, currency: Currency, today: Callable[[], date]) -> None:
+        super().__init__()
+        self.amount = MoneyEdit(currency=currency)
+        self.number = SelectOnFocusEdit()
+        self.day = DateEdit(DateTense.COMING, today=today)
+        self.amount_field = FieldRow(_("Amount of cheque {rank}", rank=rank), self.amount)
+        self.number_field = FieldRow(_("Cheque n°"), self.number)
+        self.day_field = FieldRow(_("To be banked from"), self.day)
+        self.fields = (self.amount_field, self.number_field, self.day_field)
+        self.remove = icon_button("x", _("Remove this line"))
+        self.setLayout(row(*((field, ALIGN_TOP) for field in self.fields), align_with_fields(self.remove), spacing=12))
+
+
+class ChequeList(QWidget):
+    """Enter several cheques for one payment. They share its amount equally until the user types one of theirs."""
+
+    line_added = Signal(object)
+    remove_requested = Signal()
+
+    def __init__(self, cache: PayerCache, today: Callable[[], date]) -> None:
+        super().__init__()
+        self._cache = cache
+        self._today = today
+        self._is_even = True
+        self.lines: list[ChequeLine] = []
+        self._column = column(spacing=6)
+        self.setLayout(self._column)
+
+    def value(self) -> tuple[Cheque, ...]:
+        return tuple(Cheque(line.amount.value() or ZERO, line.number.text(), line.day.value()) for line in self.lines)
+
+    def set_value(self, cheques: Sequence[Cheque]) -> None:
+        while self.lines:
+            self.remove_last()
+        for cheque in cheques:
+            self.add(cheque)
+        self._is_even = not cheques
+        set_shown(self, bool(cheques))
+
+    def add(self, cheque: Cheque) -> None:
+        line = ChequeLine(len(self.lines) + 1, get_currency(self._cache.currency), self._today)
+        line.amount.set_value(cheque.amount or None)
+        line.number.setText(cheque.number)
+        line.day.set_value(cheque.deposit_from)
+        line.amount.textEdited.connect(self._stop_sharing)
+        line.remove.clicked.connect(self.remove_requested)
+        if self.lines:
+            self.lines[-1].remove.setEnabled(False)
+        self.lines.append(line)
+        self._column.addWidget(line)
+        line.show()
+        self.show()
+        self.line_added.emit(line)
+
+    def add_next(self) -> None:
+        """Add a cheque to be deposited a month after the last one."""
+        self.add(Cheque(ZERO, "", add_months(self.lines[-1].day.value() or self._today(), 1)))
+
+    def remove_last(self) -> None:
+        line = self.lines.pop()
+        self._column.removeWidget(line)
+        line.hide()
+        line.deleteLater()
+        if self.lines:
+            self.lines[-1].remove.setEnabled(True)
+
+    def share(self, total: Decimal) -> None:
+        """Divide an amount among the cheques; the first takes what rounding leaves."""
+        if self.lines and self._is_even:
+            first, *others = self.lines
+            part = round_half_up(total / len(self.lines), get_currency(self._cache.currency))
+            first.amount.set_value(total - part * len(others) or None)
+            for line in others:
+                line.amount.set_value(part or None)
+
+    def _stop_sharing(self) -> None:
+        self._is_even = False
+
+
+class OtherIncomeLine(QWidget):
+    """Describe what a payment brings beyond its payer's debts: a gift, other income or the refund of an expense."""
+
+    closed = Signal()
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__()
+        self.category = ComboField()
+        self.description = QLineEdit()
+        self.receipt = ReceiptButton(context, "")
+        self.is_whole = QCheckBox(_("The whole amount (no dues paid)"))
+        self.field = FieldRow(_("Category"), self.category)
+        self.field.setFixedWidth(280)
+        self.remove = icon_button("x", _("Remove this line"), on=self.closed.emit)
+        fields = row(
+            (self.field, ALIGN_TOP),
+            (FieldRow(pgettext("book", "Label"), self.description), ALIGN_TOP),
+            (FieldRow(_("Supporting document"), self.receipt), ALIGN_TOP),
+            align_with_fields(self.remove),
+            spacing=12,
+        )
+        self.setLayout(column(fields, self.is_whole, spacing=4))
+
+    def offer(self, categories: Sequence[FinanceCategoryRow], selected_id: int | None) -> None:
+        """Offer the categories of income, then those of expenses as refunds."""
+        offered = [category for category in categories if category.id == selected_id or not category.is_hidden]
+        incomes = [(category.id, category.name) for category in offered if category.kind is CategoryKind.INCOME]
+        refunds = [
+            (category.id, _("Refund received: {category}", category=category.name))
+            for category in offered
+            if category.kind is CategoryKind.EXPENSE
+        ]
+        self.category.set_options([(None, ""), *incomes, *refunds])
+        self.category.set_value(selected_id)
+
+
+class PaymentAccountComboBox(ComboField):
+    """Choose the account that receives a payment; it is worth showing only if it has several options."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setAccessibleName(_("Account"))
+
+    def offer(self, destinations: PaymentDestinations, method: PaymentMethod) -> None:
+        """Offer the accounts of a means of payment; none for a cheque, whose bank is chosen with its slip."""
+        has_own_account = method in (PaymentMethod.CHEQUE, PaymentMethod.VOUCHER)
+        self.set_options([] if has_own_account else destinations.list_accounts(method))
+        if self.currentIndex() < 0:
+            self.set_value(None)

@@ -1,0 +1,240 @@
+"""Open the payment form for one payment: dues, a place, an invoice, a grant, a gift or other income."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from functools import partial
+
+from PySide6.QtCore import QEvent, QObject, QSize
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QWidget
+
+from secretariat.application import Application
+from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import join_details
+from secretariat.core.roles import Permission
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.rows import PaymentDraft
+from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentDestinations
+from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices
+from secretariat.features.dues.service.payments import build_balance_changed_error
+from secretariat.features.dues.ui.payer_field import PayerChoice
+from secretariat.features.dues.ui.payment_entry import PaymentEntry
+from secretariat.features.dues.ui.payment_form import PaymentForm
+from secretariat.features.dues.ui.payment_form_lines import ALIGN_TOP
+from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
+from secretariat.ui.actions import act, confirm_duplicate_payment, submit_form_command
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
+from secretariat.ui.widgets.basic_controls import row
+from secretariat.ui.widgets.double_submit_guard import FormSubmission
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+
+_SIZE = QSize(880, 460)
+
+
+@needs(Permission.MONEY)
+def open_payment_form(
+    parent: QWidget,
+    context: UiContext,
+    *,
+    party_id: int | None = None,
+    year: int | None = None,
+    choices: FullPaymentChoices = SEASON_CHOICES,
+    receivable_id: int | None = None,
+    category: CategoryKey | int | None = None,
+    is_income: bool = False,
+    event_id: int | None = None,
+    method: PaymentMethod | None = None,
+    account_id: int | None = None,
+    paid_on: date | None = None,
+    then: Callable[[int], object] | None = None,
+) -> None:
+    """Load what a payment is for, then open a ``PaymentDialog`` or say that there is nothing to pay.
+
+    Args:
+        year: Season on screen; ``choices`` say what else is ticked at first.
+        receivable_id: Due, place, sale or grant to pay, with the rest of its invoice; it gives the payer.
+        category: Category that takes the whole amount, such as that of gifts.
+        is_income: Pay no debt, and let the user choose the category.
+        event_id: Event for which other income counts.
+        then: Receives the id of the payment, or of the first cheque.
+    """
+    dues = context.opened.dues
+    debt_ids = () if receivable_id is None else (receivable_id,)
+    usual_method = PaymentMethod.TRANSFER if context.member_kind.has_organisations else PaymentMethod.CHEQUE
+
+    def load(_progress: object) -> tuple[PaymentDestinations, PaymentDraft | None]:
+        draft = _load_debts(context.opened, party_id, debt_ids, year, choices)
+        return dues.payment_destinations(), draft
+
+    def show(loaded: tuple[PaymentDestinations, PaymentDraft | None]) -> None:
+        destinations, draft = loaded
+        payer = None
+        if draft is not None:
+            text = join_details(draft.name, draft.number)
+            payer = PayerChoice(party_id=draft.party_id or None, name=draft.name, display_text=text, debt_ids=debt_ids)
+        entry = PaymentEntry(
+            method=method or destinations.find_method(account_id) or usual_method,
+            paid_on=paid_on,
+            payer=payer,
+            category_id=destinations.find_category_id(category) if isinstance(category, CategoryKey) else category,
+            is_whole=is_income or category is not None,
+            event_id=event_id,
+            account_id=account_id,
+        )
+        dialog = PaymentDialog(parent, context, year, choices, then)
+        dialog.begin(entry, destinations, draft)
+
+    act(context, load, on_done=show, owner=parent)
+
+
+def _load_debts(
+    app: Application, party_id: int | None, debt_ids: tuple[int, ...], year: int | None, choices: FullPaymentChoices
+) -> PaymentDraft | None:
+    if debt_ids:
+        return app.dues.receivable_draft(debt_ids)
+    return None if party_id is None else app.dues.payment_draft(party_id, year, choices)
+
+
+class PaymentDialog(ModalDialog):
+    """Show the payment form with the payer's debts to tick, and record one payment."""
+
+    help_page = "paiement"
+
+    def __init__(
+        self,
+        parent: QWidget,
+        context: UiContext,
+        year: int | None,
+        choices: FullPaymentChoices,
+        then: Callable[[int], object] | None,
+    ) -> None:
+        super().__init__(parent, _("Record a payment"), size=_SIZE)
+        self._context = context
+        self._year = year
+        self._choices = choices
+        self._then = then
+        self._draft_name = ""
+        self._owed: Decimal | None = None
+        self.form = PaymentForm(context, self)
+        self.form.keeps_input = True
+        self.form.record_box.hide()
+        self.sending = FormSubmission(self.form)
+        self._debts_query = LiveQuery(self, context)
+        means = FieldRow(pgettext("payment", "Means"), self.form.method)
+        day = FieldRow(_("Received on"), self.form.paid_on)
+        self._content = Panel("surface", margins=(0,))
+        self._content.add(row((means, ALIGN_TOP), (day, ALIGN_TOP), None, spacing=12), self.form, None)
+        self._scroller = ScrollColumn(self._content)
+        self.body.addWidget(self._scroller, 1)
+        self.cancel = self.add_button(_("Cancel"), on=self._discard)
+        self.record = self.add_button(pgettext("payment", "Record"), "primary", icon="check", on=self.form.submit)
+        self._content.installEventFilter(self)
+        self.form.submitted.connect(lambda _entry, command: self._record(command))
+        self.form.changed.connect(self._on_changed)
+        self.form.name.chosen.connect(self._follow_payer)
+        self.form.name.dropped.connect(self._forget_payer)
+
+    def begin(self, entry: PaymentEntry, destinations: PaymentDestinations, debts: PaymentDraft | None) -> None:
+        """Fill the form, restore what was typed earlier for the same member, and open the dialog."""
+        form = self.form
+        form.show_destinations(destinations)
+        form.show_entry(entry)
+        self._show_debts(debts)
+        if entry.payer is not None and not (entry.is_whole or entry.payer.debt_ids):
+            self._restore_input(f"payment:{entry.party_id}")
+        self._follow_payer()
+        self.open()
+        form.focus(form.name if entry.payer is None else form.amount)
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Grow with the lines of the form, as far as the window allows."""
+        if event.type() == QEvent.Type.LayoutRequest and self.isVisible():
+            missing = self._content.sizeHint().height() - self._scroller.height()
+            if missing > 0:
+                self.set_preferred_size(self.size() + QSize(0, missing))
+        return super().eventFilter(watched, event)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit the form on Ctrl+Enter, wherever the focus is."""
+        if is_submit_key(event):
+            self.form.submit()
+        else:
+            super().keyPressEvent(event)
+
+    def _follow_payer(self) -> None:
+        if (payer := self.form.name.choice) is not None:
+            self._debts_query.set_query(
+                lambda app: _load_debts(app, payer.party_id, payer.debt_ids, self._year, self._choices),
+                self._show_debts,
+                on_refused=self._show_error,
+            )
+
+    def _show_debts(self, debts: PaymentDraft | None) -> None:
+        self.form.show_debts(debts)
+        if debts is not None:
+            if self._owed not in (None, debts.owed):
+                self.form.strip.set_result(
+                    "warn", str(build_balance_changed_error(debts.name, debts.owed, debts.currency))
+                )
+            self._owed = debts.owed
+
+    def _forget_payer(self) -> None:
+        self._debts_query.clear()
+        self._owed = None
+        self._forget_input()
+
+    def _restore_input(self, name: str) -> None:
+        if saved := self._context.drafts.get(name):
+            self.form.restore_input(saved)
+            self.set_subtitle(_("You began this payment earlier. It is not recorded yet."))
+        self._draft_name = name
+        self.sending.forget_draft = partial(self._context.drafts.discard, name)
+
+    def _on_changed(self) -> None:
+        self.record.setEnabled(not self.form.is_blank)
+        if self._draft_name and (typed := self.form.read_input()):
+            self._context.drafts.save(self._draft_name, typed)
+
+    def _forget_input(self) -> None:
+        self._context.drafts.discard(self._draft_name)
+        self._draft_name = ""
+
+    def _discard(self) -> None:
+        self._forget_input()
+        self.reject()
+
+    def _record(self, command: RecordPayment) -> None:
+        def on_refused(error: UserError) -> None:
+            if not isinstance(error, DuplicatePaymentError):
+                self._show_error(error)
+                self._debts_query.reload()
+            elif confirm_duplicate_payment(self._context, self, error):
+                self._record(replace(command, is_another=True))
+
+        if self.isVisible():
+            save = self._context.opened.dues.receive_payment
+            submit_form_command(
+                self._context, self, command, save, on_done=self._finish, on_refused=on_refused, owner=self
+            )
+
+    def _show_error(self, error: UserError) -> None:
+        if isinstance(error, ValidationError):
+            self.form.show_error(error)
+        else:
+            self.form.strip.set_result("bad", str(error))
+
+    def _finish(self, payment_ids: list[int]) -> None:
+        self._forget_input()
+        self.accept()
+        if self._then is not None:
+            self._then(payment_ids[0])
