@@ -102,11 +102,6 @@ class NewPaymentRoute(DuesRoute):
     permission = Permission.MONEY
 
     party_id: int | None = None
-    year: int | None = None  # of the season paid
-    # What was ticked in « A payé »:
-    left_out_ids: frozenset[int] = frozenset()
-    debt_years: frozenset[int] = frozenset()
-    with_season: bool = True
 
 
 @dataclass(frozen=True)

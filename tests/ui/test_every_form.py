@@ -37,8 +37,8 @@ from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.committees.ui.shared.officers_dialog import OfficersForm
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
-from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
-from secretariat.features.dues.ui.payment_form import OtherMemberLine, PaymentForm
+from secretariat.features.dues.ui.payment_form import PaymentForm
+from secretariat.features.dues.ui.payment_form_lines import ChequeLine, OtherMemberLine
 from secretariat.features.dues.ui.scale_amounts_editor import BracketRow
 from secretariat.features.dues.ui.shared.rates_editor import RateLine
 from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAccountDialog
@@ -104,7 +104,7 @@ MONEY_ELSEWHERE = {
     BracketRow: "sent with the form of the scale",
     ImportRateRow: "sent with the import",
     RateLine: "sent with the page that holds the rates",
-    PaymentPanel: "in the form of that file",
+    ChequeLine: "sent with the payment form",
     OtherMemberLine: "sent with the row of the pile",
     PaymentForm: "test_payment_batch.py: double clicks and doubled keys",
     PaymentBatchSummary: "compared with the pile",

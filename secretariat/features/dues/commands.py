@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
+from pathlib import Path
+from typing import NamedTuple
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator
@@ -173,6 +175,14 @@ class CallMissingDues:
         _check_due_date(self.called_on, self.due_on)
 
 
+class Cheque(NamedTuple):
+    """Hold one of several cheques that were handed in together."""
+
+    amount: Decimal
+    number: str = ""
+    deposit_from: date | None = None
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordPayment:
     """Record money received from a member, or from a ``payer`` who is not in the database.
@@ -184,7 +194,8 @@ class RecordPayment:
     Unless ``is_another`` is set, probable duplicates are rejected: the same amount on the same date, dues already
     covered by a held cheque, or a balance that no longer equals ``owed``. The same cheque of the same bank is always
     rejected. ``operation`` is an idempotency key. A cheque with a future ``deposit_from`` is held until it is put on a
-    deposit slip. Raises ``ValidationError``.
+    deposit slip. With ``cheques``, the amount is their total and each becomes a payment. Other income that is not a
+    cheque needs no payer. Raises ``ValidationError``.
     """
 
     party_id: int | None = None
@@ -205,6 +216,10 @@ class RecordPayment:
     allocation: Mapping[int, Decimal] | None = None
     keep_credit: bool = False
     rest_category: CategoryKey | int | None = None
+    event_id: int | None = None  # of what goes to ``rest_category``
+    description: str = ""
+    receipt_path: Path | None = None
+    cheques: tuple[Cheque, ...] = ()
     owed: Decimal | None = None
     is_another: bool = False
 
@@ -215,11 +230,29 @@ class RecordPayment:
         check.parse_choice("method", PaymentMethod)
         if self.amount <= 0:
             check.add_error("amount", N_("Enter the amount received."))
-        if self.party_id is None and not self.payer:
+        needs_payer = self.allocation or not self.rest_category or self.method is PaymentMethod.CHEQUE
+        if self.is_anonymous and needs_payer:
             check.add_error("party_id", N_("Choose the member who paid."))
-        if self.deposit_from is not None and self.method is not PaymentMethod.CHEQUE:
+        if (self.deposit_from or self.cheques) and self.method is not PaymentMethod.CHEQUE:
             check.add_error("deposit_from", N_("Only a cheque can be deposited later."))
+        if self.cheques and sum(cheque.amount for cheque in self.cheques) != self.amount:
+            check.add_error("amount", N_("The total of the cheques differs from the amount of the payment."))
+        numbers = [clean_cheque_number(cheque.number).lstrip("0") for cheque in self.cheques if cheque.number.strip()]
+        if len(set(numbers)) < len(numbers):
+            check.add_error("cheque_number", N_("Two cheques have the same number."))
         check.finish()
+
+    @property
+    def is_anonymous(self) -> bool:
+        return self.party_id is None and not self.payer
+
+    def split_by_cheque(self) -> list[RecordPayment]:
+        """Return one command for each of ``cheques``, or else this one."""
+        commands = [
+            replace(self, cheques=(), amount=amount, cheque_number=number, deposit_from=deposit_from)
+            for amount, number, deposit_from in self.cheques
+        ]
+        return commands or [self]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -213,7 +213,7 @@ class LedgerService(BaseService):
     def attach_receipt(self, transaction_id: int, receipt: ReceiptFile) -> None:
         """Keep a file with a transaction, or remove it; this is allowed in a locked period."""
         with self._store.write(N_("Receipt attached") if receipt.content else N_("Receipt removed")) as unit:
-            _set_receipt(unit, unit.get(Transaction, transaction_id), receipt)
+            set_receipt(unit, unit.get(Transaction, transaction_id), receipt)
 
     def receipt(self, transaction_id: int) -> ReceiptFile:
         """Load the file kept with a transaction. Raises ``NotFoundError``."""
@@ -374,7 +374,7 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
     else:
         replace_splits(unit, unit.add(transaction), command.splits)
     if command.receipt is not None:
-        _set_receipt(unit, transaction, command.receipt)
+        set_receipt(unit, transaction, command.receipt)
     return transaction
 
 
@@ -460,7 +460,7 @@ def _check_not_overpaid(unit: WriteUnit, command: SaveTransaction) -> None:
             raise ValidationError({"amount": UserError(message, amount=left, reference=receivable.reference)})
 
 
-def _set_receipt(unit: WriteUnit, transaction: Transaction, receipt: ReceiptFile) -> None:
+def set_receipt(unit: WriteUnit, transaction: Transaction, receipt: ReceiptFile) -> None:
     media_type = mimetypes.guess_type(receipt.name)[0] or "application/octet-stream"
     digest = None
     if receipt.content:

@@ -53,7 +53,7 @@ def test_several_payments_settle_a_due_and_keep_their_numbers(app: Application) 
         ("PAI-2027-0002", Decimal("350.00"), "COT-2027-0001"),
         ("PAI-2027-0001", Decimal("250.00"), "COT-2027-0001"),
     ]
-    assert app.dues.payment_draft(members["Nacelle"]).banks == ("Banque du Val",)
+    assert app.dues.payment_destinations().banks == ("Banque du Val",)
 
 
 def test_undoing_a_payment_cancels_it_and_gives_the_balances_back(app: Application) -> None:

@@ -43,7 +43,6 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
 )
 from secretariat.features.dues.ui.headcounts_view import HeadcountEntryForm
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
 from secretariat.features.dues.ui.rates_view import NewRateDialog
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.events.ui.editor import EventForm, open_duplicate_dialog
@@ -465,11 +464,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "members, death": [
         (secretariat.features.member_directory.ui.contact_transfer_death_dialogs._show_death_dialog, a_death)
     ],
-    "dues": [
-        (PaymentPanel._build_form, lambda window: window.current_page().debts.enter_payment()),
-    ],
     "dues, campaign": [
-        (PaymentPanel._build_form, in_campaign(lambda page: page.new_record())),
         (build_adjust_due_form, in_campaign(lambda page: page.edit_record())),
     ],
     "dues, subsidies": [

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -35,6 +36,7 @@ from secretariat.features.ledger.queries.allocations import (
     load_allocations,
     select_splits,
 )
+from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules import (
     LATEST,
@@ -175,6 +177,17 @@ def load_batch_lines(session: Session, on: date, *conditions: ColumnElement[bool
         )
         for payment, name in session.execute(query.order_by(Payment.id))
     )
+
+
+def load_slip_lines(session: Session, on: date, slip_id: int) -> tuple[PaymentBatchLine, ...]:
+    """Load the cheques of a deposit slip under the names that they bear: for a child, the guardian's."""
+    lines = load_batch_lines(session, on, Payment.slip_id == slip_id)
+    adults = PayingAdults(session, [line.party_id for line in lines if line.party_id])
+    named = []
+    for line in lines:
+        adult = adults.find(line.party_id, line.paid_on)
+        named.append(line if adult is None else replace(line, party_id=adult.party_id, name=adult.name))
+    return tuple(named)
 
 
 def load_payment_batch_detail(session: Session, on: date, ids: Collection[int]) -> PaymentBatchDetail:

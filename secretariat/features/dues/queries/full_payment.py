@@ -1,6 +1,7 @@
 """Compute what « A payé » would record for some members, without writing."""
 
 from collections.abc import Collection
+from datetime import date
 from decimal import Decimal
 
 from sqlalchemy import select
@@ -14,8 +15,9 @@ from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, FullPaym
 from secretariat.features.dues.rules import Charge, apply_allocations
 from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.ledger.queries.allocations import load_held_amounts
+from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.rules import ZERO
-from secretariat.features.members.models import Party
+from secretariat.features.members.models import HouseholdMember, Party
 
 
 def plan_full_payment(
@@ -71,3 +73,14 @@ def plan_full_payment(
         labels={year: load_season(session, year).label for year in years},
         currency=load_currency(session).code,
     )
+
+
+def group_by_household(session: Session, party_ids: Collection[int], on: date) -> list[list[int]]:
+    """Group parties by household, those who pay in their own name on a date first."""
+    query = select(HouseholdMember.party_id, HouseholdMember.household_id)
+    households = dict(session.execute(query.where(HouseholdMember.party_id.in_(party_ids))).all())
+    adults = PayingAdults(session, list(households))
+    groups: dict[int, list[int]] = {}
+    for party_id in party_ids:
+        groups.setdefault(households.get(party_id, -party_id), []).append(party_id)
+    return [sorted(group, key=lambda id_: adults.find(id_, on) is not None) for group in groups.values()]

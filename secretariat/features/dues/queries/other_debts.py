@@ -36,10 +36,17 @@ def is_owed_by(keys: Collection[PayerKey]) -> ColumnElement[bool]:
 
 
 def load_other_debts(
-    session: Session, on: date, *conditions: ColumnElement[bool], settled: Collection[int] = ()
+    session: Session,
+    on: date,
+    *conditions: ColumnElement[bool],
+    settled: Collection[int] = (),
+    with_grants: bool = False,
 ) -> tuple[DueRow, ...]:
     """Load the debts that are unpaid as of a date, and those with the ids ``settled``, oldest first."""
-    ledger = BalanceSql(Receivable, on, is_other_debt(), *conditions)
+    of_kinds = is_other_debt()
+    if with_grants:
+        of_kinds |= Receivable.kind == ReceivableKind.GRANT
+    ledger = BalanceSql(Receivable, on, of_kinds, *conditions)
     last_cheque = select_splits(func.max(Transaction.deposit_from)).where(
         Split.receivable_id == Receivable.id, is_held()
     )
@@ -114,8 +121,9 @@ def build_charge(debt: DueRow) -> Charge:
 
 
 def load_other_charges(session: Session, key: PayerKey | None, ids: Collection[int] = ()) -> tuple[Charge, ...]:
-    """Load the open debts of a payer, and those of anybody that have one of the ``ids``."""
-    debts = load_other_debts(session, LATEST, is_owed_by([key] if key else []) | Receivable.id.in_(ids))
+    """Load the open debts of a payer, and those of anybody that have one of the ``ids``, even grants."""
+    own = is_other_debt() & is_owed_by([key] if key else [])
+    debts = load_other_debts(session, LATEST, own | Receivable.id.in_(ids), with_grants=True)
     return tuple(
         build_charge(debt) for debt in debts if debt.id in ids or get_payer_key(debt.party_id, debt.name) == key
     )

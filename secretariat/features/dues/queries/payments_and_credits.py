@@ -43,6 +43,8 @@ from secretariat.features.ledger.models import (
     Account,
     DepositSlip,
     FinanceCategory,
+    Invoice,
+    InvoiceItem,
     Payment,
     Receivable,
     Refund,
@@ -61,8 +63,10 @@ from secretariat.features.ledger.queries.allocations import (
     original_payment_id,
     select_splits,
 )
-from secretariat.features.ledger.rules import LATEST, ZERO, CategoryKey, CategoryKind, ReceivableKind, TransactionKind
-from secretariat.features.members.models import Membership, Party
+from secretariat.features.ledger.queries.invoices import select_invoiced
+from secretariat.features.ledger.queries.payers import PayingAdults
+from secretariat.features.ledger.rules import LATEST, ZERO, CategoryKey, ReceivableKind, TransactionKind
+from secretariat.features.members.models import HouseholdMember, Membership, Party
 from secretariat.features.members.queries.households import load_housemates
 
 _MAX_BANKS, _RECENT_PAYMENT_COUNT = 12, 2_000
@@ -355,7 +359,6 @@ def load_payment_draft(
             for debt in others
         ),
         expected=sum(expected.values(), ZERO),
-        banks=load_bank_names(session),
         currency=load_currency(session).code,
     )
 
@@ -378,14 +381,13 @@ def _propose_dues(charges: Sequence[Charge], season: PaymentSeason, choices: Ful
 
 def load_payment_destinations(session: Session) -> PaymentDestinations:
     """Load the accounts and categories that payment entry offers."""
-    accounts = select(Account).where(~Account.is_closed, Account.currency.in_(("", load_currency(session).code)))
+    currency = load_currency(session).code
+    accounts = select(Account).where(~Account.is_closed, Account.currency.in_(("", currency)))
     return PaymentDestinations(
         accounts=tuple((row.id, row.display_name, row.kind) for row in session.scalars(accounts.order_by(Account.id))),
-        categories=tuple(
-            row
-            for row in load_category_rows(session)
-            if row.kind is CategoryKind.INCOME and row.key is not CategoryKey.DUES
-        ),
+        categories=tuple(row for row in load_category_rows(session) if row.key is not CategoryKey.DUES),
+        banks=load_bank_names(session),
+        currency=currency,
     )
 
 
@@ -451,7 +453,8 @@ def load_payer_accounts(
     renewals: Mapping[Any, list[Charge]] = load_expected_charges(session, season, party_ids, with_next=True)
     references = dict(session.execute(select(Due.id, Due.reference).where(*conditions)).all())
     names = _load_outside_payers(session, party_ids)
-    for debt in load_other_debts(session, LATEST, *([] if keys is None else [is_owed_by(keys)]), settled=reversals):
+    of_payers = [] if keys is None else [is_owed_by(keys)]
+    for debt in load_other_debts(session, LATEST, *of_payers, settled=reversals, with_grants=True):
         key = get_payer_key(debt.party_id, debt.name)
         charges[key] += (build_charge(debt),)
         references[debt.id] = debt.reference
@@ -462,14 +465,20 @@ def load_payer_accounts(
     labels = dict(session.execute(select(Campaign.year, Campaign.label)).all())
     banks: Mapping[Any, tuple[str, int]] = _load_last_banks(session, party_ids)
     paid_by: Mapping[Any, dict[str, int]] = _load_other_payers(session, party_ids)
+    invoices = dict(session.execute(select_invoiced(InvoiceItem.receivable_id, Invoice.number)).all())
+    households: Mapping[Any, list[int]] = _load_households(session)
+    adults = PayingAdults(session, party_ids)
     accounts = {}
-    for key in {*charges, *renewals, *banks, *paid_by, *names} if keys is None else keys:
+    for key in {*charges, *renewals, *banks, *paid_by, *names, *households} if keys is None else keys:
         owed = apply_allocations(charges[key], reversals)
         dues = tuple(due for due in apply_allocations(owed, held_amounts) if due.balance > 0)
         # Only one season is offered, so that an excess enrols nobody for the one after.
         of_season = season.select_dues([*dues, *renewals.get(key, ())])
         dues += tuple(due for due in of_season if due.id < 0)
         bank, bank_year = banks.get(key, ("", 0))
+        invoice_numbers = {due.id: invoices[due.id] for due in dues if due.id in invoices}
+        guardian = adults.find(key, on) if isinstance(key, int) else None
+        guardian_name = guardian.name if guardian else ""
         accounts[key] = PayerAccount(
             name=names.get(key, ""),
             dues=dues,
@@ -479,9 +488,26 @@ def load_payer_accounts(
             bank=bank,
             bank_year=bank_year,
             paid_by=paid_by.get(key, {}),
-            search_key=search_key(*(references.get(due.id, "") for due in dues), *paid_by.get(key, ())),
+            search_key=search_key(
+                *(references.get(due.id, "") for due in dues),
+                *paid_by.get(key, ()),
+                *invoice_numbers.values(),
+                guardian_name,
+            ),
+            invoice_numbers=invoice_numbers,
+            housemate_ids=tuple(party_id for party_id in households.get(key, ()) if party_id != key),
+            guardian=guardian_name,
         )
     return accounts
+
+
+def _load_households(session: Session) -> dict[int, list[int]]:
+    """Load by party id all the persons of that party's household."""
+    households: defaultdict[int, list[int]] = defaultdict(list)
+    query = select(HouseholdMember.household_id, HouseholdMember.party_id).order_by(HouseholdMember.party_id)
+    for household_id, party_id in session.execute(query):
+        households[household_id].append(party_id)
+    return {party_id: household for household in households.values() for party_id in household}
 
 
 def _load_outside_payers(session: Session, party_ids: Collection[int] | None) -> dict[PayerKey, str]:

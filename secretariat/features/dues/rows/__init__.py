@@ -340,7 +340,7 @@ class OpenDue:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentDraft:
-    """Hold the initial data of the payment form: member, open dues (oldest first) and known banks.
+    """Hold the initial data of the payment form: the payer and the open dues, oldest first.
 
     ``expected`` is the suggested amount, as in batch entry. ``others`` are the open places and sales, which ``owed``
     leaves out, like the dues that paying would create.
@@ -353,7 +353,6 @@ class PaymentDraft:
     credit: Decimal
     owed: Decimal
     expected: Decimal
-    banks: tuple[str, ...]
     currency: str
     others: tuple[OpenDue, ...] = ()
 

@@ -41,6 +41,7 @@ class PayerAccount:
     search_key: str = ""
     invoice_numbers: Mapping[int, str] = field(default_factory=dict)  # by receivable id
     housemate_ids: tuple[int, ...] = ()
+    guardian: str = ""  # the name of the adult who pays for a child
 
     @property
     def remaining(self) -> Decimal:

@@ -130,9 +130,7 @@ class DepositSlipActions(PaymentActions):
         with self._store.read() as unit:
             _check_not_cancelled(unit.get(DepositSlip, slip_id))
             (deposit_slip,) = deposit_slips_and_batches.load_deposit_slip_rows(unit.session, DepositSlip.id == slip_id)
-            lines = deposit_slips_and_batches.load_batch_lines(
-                unit.session, self._today(unit), Payment.slip_id == slip_id
-            )
+            lines = deposit_slips_and_batches.load_slip_lines(unit.session, self._today(unit), slip_id)
             association = load_association_detail(unit.session)
             account = unit.get(Account, unit.get(DepositSlip, slip_id).account_id)
             if account.id != load_default_account_id(unit.session):

@@ -51,7 +51,6 @@ from secretariat.features.ledger.queries.allocations import (
     load_allocations,
 )
 from secretariat.features.ledger.rules import (
-    LATEST,
     ZERO,
     AdjustmentKind,
 )
@@ -84,12 +83,6 @@ class DueActions(BaseService):
         """Load the unpaid places and sales as of a date (default: today), oldest first."""
         with self._store.read() as unit:
             return load_other_debts(unit.session, on or self._today(unit))
-
-    def find_debt(self, receivable_id: int) -> DueRow | None:
-        """Return the due, place or sale with the given id, or None if nothing is left to pay on it."""
-        with self._store.read() as unit:
-            dues = queries.load_unpaid_dues(unit.session, self._today(unit), Due.id == receivable_id)
-            return next(iter(dues or load_other_debts(unit.session, LATEST, Receivable.id == receivable_id)), None)
 
     def debtor_summary(self) -> tuple[int, str]:
         """Return today's number of debtors and the label of the latest campaign."""

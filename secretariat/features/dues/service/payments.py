@@ -13,10 +13,13 @@ from sqlalchemy import func, select
 
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.money import Currency, check_amount
 from secretariat.core.progress import Progress
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.db.attachments import read_attachment_file
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
@@ -31,7 +34,7 @@ from secretariat.features.dues.commands import (
 )
 from secretariat.features.dues.models import Campaign, Due, Enrolment
 from secretariat.features.dues.queries.expected_dues import load_expected_charges, load_payment_season
-from secretariat.features.dues.queries.full_payment import plan_full_payment
+from secretariat.features.dues.queries.full_payment import group_by_household, plan_full_payment
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.other_debts import (
     build_charge,
@@ -41,6 +44,7 @@ from secretariat.features.dues.queries.other_debts import (
     load_other_debts,
 )
 from secretariat.features.dues.queries.payments_and_credits import load_payment_destinations
+from secretariat.features.dues.queries.receivable_draft import load_receivable_draft
 from secretariat.features.dues.rows import PaymentDraft
 from secretariat.features.dues.rows.deposit_slips_and_batches import get_payer_key
 from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices, FullPaymentPlan
@@ -49,7 +53,7 @@ from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolment_upkeep import end_enrolments
 from secretariat.features.dues.service.enrolments import label_enrolments
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
-from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.commands import ReceiptFile, SaveTransaction, SplitDraft
 from secretariat.features.ledger.duplicates import check_not_duplicate_payment, get_payer_name
 from secretariat.features.ledger.models import (
     Account,
@@ -89,6 +93,7 @@ from secretariat.features.ledger.rules import (
     PaymentMethod,
     PaymentReversal,
 )
+from secretariat.features.ledger.service import record_transaction, set_receipt
 from secretariat.features.members.models import Party
 
 _CANCELLATION_LABELS = {
@@ -142,6 +147,79 @@ def _load_rest_category_id(unit: WriteUnit, command: RecordPayment) -> int | Non
     if isinstance(command.rest_category, CategoryKey):
         return load_category_id(unit.session, command.rest_category)
     return command.rest_category and unit.get(FinanceCategory, command.rest_category).id
+
+
+def _build_all_splits(unit: WriteUnit, command: RecordPayment, split: PaymentSplit) -> list[SplitDraft]:
+    splits = build_splits(split, _load_rest_category_id(unit, command))
+    return [draft._replace(event_id=command.event_id) if draft.category_id else draft for draft in splits]
+
+
+def _read_receipt(command: RecordPayment) -> ReceiptFile | None:
+    path = command.receipt_path
+    return None if path is None else ReceiptFile(name=path.name, content=read_attachment_file(path))
+
+
+def _save_takings(unit: WriteUnit, command: RecordPayment) -> int:
+    """Save income from nobody in particular, which needs no receipt and so no number."""
+    unit.label(N_("Income of {amount} recorded"), amount=format_money(command.amount, load_currency(unit.session)))
+    splits = tuple(_build_all_splits(unit, command, PaymentSplit(parts={}, rest=command.amount)))
+    income = copy_fields(SaveTransaction, command, id=None, version=None, splits=splits, receipt=_read_receipt(command))
+    transaction = record_transaction(unit, income)
+    transaction.reference = command.reference
+    return transaction.id
+
+
+def _receive_cheques(
+    unit: WriteUnit, first: Payment, cheques: Sequence[RecordPayment], splits: Sequence[SplitDraft]
+) -> list[int]:
+    """Save one payment for each command, starting with ``first``; each takes the next part of the splits."""
+    ids: list[int] = []
+    remaining = list(splits)
+    for cheque in cheques:
+        payment = Payment() if ids else first
+        for column, value in (Payment.column_values(cheque) | {"operation": payment.operation}).items():
+            setattr(payment, column, value)
+        # They were checked against earlier payments, and are meant to resemble each other.
+        receive_money(
+            unit, payment, _take_splits(remaining, cheque.amount), is_another=True, is_online=cheque.is_online
+        )
+        ids.append(payment.id)
+    return ids
+
+
+def _take_splits(splits: list[SplitDraft], amount: Decimal) -> list[SplitDraft]:
+    """Remove an amount from the start of a list of splits, and return what was removed."""
+    taken = []
+    while amount > 0:
+        split = splits.pop(0)
+        if split.amount > amount:
+            splits.insert(0, split._replace(amount=split.amount - amount))
+        taken.append(split._replace(amount=min(split.amount, amount)))
+        amount -= split.amount
+    return taken
+
+
+def _group_payers(
+    unit: WriteUnit, plan: FullPaymentPlan, method: PaymentMethod, paid_on: date, single_payment: bool | None
+) -> list[list[int]]:
+    """Return the members for whom each payment is made, its payer first."""
+    party_ids = [id_ for id_, charges in plan.charges.items() if any(charge.balance for charge in charges)]
+    groups = group_by_household(unit.session, party_ids, paid_on)
+    households = [format_list([plan.names[id_] for id_ in group]) for group in groups if len(group) > 1]
+    if households and single_payment is None:
+        is_cheque = method is PaymentMethod.CHEQUE
+        text = _("{names} belong to the same household.", names=households[0])
+        if len(households) > 1:
+            text = _("Some of these members belong to the same household.")
+        question = ActionQuestion(
+            title=_("A single cheque?") if is_cheque else _("A single payment?"),
+            text=text,
+            proposed=_("One per person"),
+            alternative=_("One per household"),
+            highlights_alternative=True,
+        )
+        single_payment = chooses_alternative(question)
+    return groups if single_payment else [[party_id] for party_id in party_ids]
 
 
 def _may_enrol(unit: WriteUnit, command: RecordPayment, today: date) -> bool:
@@ -219,6 +297,7 @@ class PaymentActions(BaseService):
 
     payers = query_method(queries.load_payer_rows)
     payment_destinations = query_method(load_payment_destinations)
+    receivable_draft = query_method(load_receivable_draft)
 
     def payment_draft(
         self, party_id: int, year: int | None = None, choices: FullPaymentChoices = _AS_PROPOSED
@@ -228,15 +307,21 @@ class PaymentActions(BaseService):
             return queries.load_payment_draft(unit.session, party_id, self._today(unit), year, choices)
 
     def record_payment(self, command: RecordPayment) -> int:
-        """Record a payment, allocate it to what is owed, and return its id.
+        """Call :meth:`receive_payment` for a single payment, and return its id."""
+        return self.receive_payment(command)[0]
+
+    def receive_payment(self, command: RecordPayment) -> list[int]:
+        """Record money received, allocate it to what is owed, and return the ids: one for each cheque.
 
         A cheque then awaits a deposit slip. Raises ``ValidationError`` (bad date or allocation, fraction of a franc),
         ``OverpaidError``, ``BalanceChangedError``, or a ``UserError`` for a duplicate.
         """
         with self._store.write(N_("Payment recorded")) as unit:
+            if command.is_anonymous:
+                return [_save_takings(unit, command)]
             return self._save_payment(unit, command)
 
-    def _save_payment(self, unit: WriteUnit, command: RecordPayment, corrected: Payment | None = None) -> int:
+    def _save_payment(self, unit: WriteUnit, command: RecordPayment, corrected: Payment | None = None) -> list[int]:
         """Save a new payment, or overwrite ``corrected``, which must not count until then."""
         currency = load_currency(unit.session)
         party_id = command.party_id
@@ -245,18 +330,21 @@ class PaymentActions(BaseService):
             N_("Payment of {amount} recorded for {name}"), amount=format_money(command.amount, currency), name=name
         )
         day = self._today(unit)
-        _validate_payment(command, currency, day)
+        cheques = command.split_by_cheque()
+        for cheque in cheques:
+            _validate_payment(cheque, currency, day)
         if _may_enrol(unit, command, day):
             lock_due_creation(unit)  # enrolling takes this lock before any due; other payments must not wait for it
         _lock_debts(unit, party_id, command.payer, command.allocation or ())
         same = select(Payment.id).where(Payment.operation == command.operation)
         if corrected is None and command.operation and (existing_id := unit.session.scalar(same)):
-            return existing_id
+            return [existing_id]
         # Taking a number blocks while another workstation records the same cheque under another name.
         payment = corrected or Payment(number=take_payment_number(unit, day), operation=command.operation)
         # A duplicate also overpays, so look for it first: that is the more useful thing to say.
-        typed = Payment(id=payment.id, **Payment.column_values(command))
-        check_not_duplicate_payment(unit, typed, list(command.allocation or ()), is_another=command.is_another)
+        for cheque in cheques:
+            typed = Payment(id=payment.id, **Payment.column_values(cheque))
+            check_not_duplicate_payment(unit, typed, list(command.allocation or ()), is_another=command.is_another)
         if command.owed is not None and not command.is_another:
             owed = sum((due.balance for due in _load_dues(unit, party_id)), ZERO)
             if owed != command.owed:
@@ -272,15 +360,14 @@ class PaymentActions(BaseService):
         charges = _load_debts(unit, party_id, command.payer, command.allocation or ())
         split = _split_checked(command, charges, first_ids, name, currency)
         split = split_around_held_cheques(unit, command, charges, split, currency, payment.id or 0)
-        for column, value in (Payment.column_values(command) | {"operation": payment.operation}).items():
-            setattr(payment, column, value)
-        splits = build_splits(split, _load_rest_category_id(unit, command))
-        receive_money(unit, payment, splits, is_another=command.is_another, is_online=command.is_online)
-        unlinked_ids = enrolment.link_payments([payment.id])
+        ids = _receive_cheques(unit, payment, cheques, _build_all_splits(unit, command, split))
+        if (receipt := _read_receipt(command)) is not None:
+            set_receipt(unit, payment, receipt)
+        unlinked_ids = enrolment.link_payments(ids)
         enrolment.label_payments([(name, format_money(command.amount, currency))])
         if corrected is None:
-            unit.set_undo_handler(PAYMENTS_COUNTER, first_id=payment.id, last_id=payment.id, enrolment_ids=unlinked_ids)
-        return payment.id
+            unit.set_undo_handler(PAYMENTS_COUNTER, first_id=ids[0], last_id=ids[-1], enrolment_ids=unlinked_ids)
+        return ids
 
     def record_payments(self, commands: Sequence[RecordPayment], progress: Progress | None = None) -> int:
         """Record several payments, all or none, and return their number. Raises like :meth:`record_payment`."""
@@ -305,9 +392,13 @@ class PaymentActions(BaseService):
         paid_on: date,
         year: int | None = None,
         choices: FullPaymentChoices = _AS_PROPOSED,
+        *,
+        account_id: int | None = None,
+        single_payment: bool | None = None,
     ) -> int:
         """Record that members paid a season in full, a household once, and return the number of payments.
 
+        With ``single_payment``, housemates who have a due each pay together; by default the user is asked.
         Those who are to renew are enrolled, even if that leaves nothing to pay. Raises ``NothingOwedError`` if there is
         nothing to record, ``ValidationError``, or ``UserError`` for a season that is closed or too far ahead.
         """
@@ -327,19 +418,19 @@ class PaymentActions(BaseService):
                     label_enrolments(unit, [member.name for member in members], plan.labels[paid_year])
             ids = []
             payments = []
-            for party_id, charges in plan.charges.items():
-                parts = {charge.id: charge.balance for charge in charges}
-                if amount := sum(parts.values(), ZERO):
-                    command = RecordPayment(
-                        party_id=party_id,
-                        paid_on=paid_on,
-                        amount=amount,
-                        method=method,
-                        allocation=parts,
-                        is_another=True,
-                    )
-                    ids.append(self._save_payment(unit, command))
-                    payments.append((plan.names[party_id], format_money(amount, plan.currency)))
+            for group in _group_payers(unit, plan, method, paid_on, single_payment):
+                parts = {charge.id: charge.balance for party_id in group for charge in plan.charges[party_id]}
+                command = RecordPayment(
+                    party_id=group[0],
+                    paid_on=paid_on,
+                    amount=sum(parts.values(), ZERO),
+                    method=method,
+                    account_id=account_id,
+                    allocation=parts,
+                    is_another=True,
+                )
+                ids += self._save_payment(unit, command)
+                payments.append((plan.names[group[0]], format_money(command.amount, plan.currency)))
             unlinked_ids = enrolment.link_payments(ids)
             if len(ids) > 1:
                 unit.label(N_("{count} payments recorded"), count=len(ids))

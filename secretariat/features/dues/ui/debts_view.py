@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
-from functools import cached_property, partial
+from functools import partial
 
 from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
@@ -26,7 +26,6 @@ from secretariat.core.roles import Permission
 from secretariat.core.routes import BankLinesRoute, DuesRoute, MemberRoute, NewPaymentRoute, Route
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.dues.routes import (
-    CollectReceivableRoute,
     NewCampaignRoute,
     SendFormalNoticeRoute,
     SendReceivableRemindersRoute,
@@ -52,9 +51,9 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     get_single_row,
     submit_due_command,
 )
-from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DuesView
 from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
+from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.ledger.rules import ZERO
 from secretariat.features.mail.routes import MailRoute
 from secretariat.features.mail.rows import MessageRow
@@ -74,13 +73,11 @@ from secretariat.ui.widgets.basic_controls import (
     Avatar,
     KeyCap,
     ThemedIcon,
-    add_page,
     button,
     clear_layout,
     column,
     icon_button,
     label,
-    make_stack,
     row,
     set_shown,
     wrap_layout,
@@ -590,8 +587,8 @@ class DebtsView(QWidget):
             several=True,
         )
         self.inspector = DebtorInspector(context, self.column_context)
-        self._record, self._empty = make_stack(self.inspector), EmptyState("euro", "")
-        self._split = ListWithSidePanel(self.card, self.list, empty=self._empty, record=self._record)
+        self._empty = EmptyState("euro", "")
+        self._split = ListWithSidePanel(self.card, self.list, empty=self._empty, record=self.inspector)
         self.setLayout(column(self._split, spacing=0))
         self._selection_timer = make_debounce_timer(self, _SELECTION_DELAY_MS, self._on_selection_settled)
         self.live = LiveQuery(self, context)
@@ -605,7 +602,7 @@ class DebtsView(QWidget):
     def _connect(self) -> None:
         table, inspector = self.list.table, self.inspector
         table.current_changed.connect(lambda _row: self._selection_timer.start())
-        self._split.track_selection(table, lambda: self._record.currentWidget() is self.inspector)
+        self._split.track_selection(table)
         table.clicked.connect(lambda _index: self._show_debtor())
         shortcut = QShortcut(QKeySequence(_DETAIL_SHORTCUT), table)
         shortcut.setContext(Qt.ShortcutContext.WidgetShortcut)
@@ -632,19 +629,6 @@ class DebtsView(QWidget):
         inspector.more_requested.connect(self._show_more)
         inspector.cancel_requested.connect(self._cancel_latest_due)
 
-    @cached_property
-    def payment_controller(self) -> PaymentPanelController:
-        """Return the controller of the payment panel, creating it on first use."""
-        controller = PaymentPanelController(self._context, self, get_choices=lambda: DEBT_CHOICES)
-        add_page(self._record, controller.panel)
-        controller.panel.closed.connect(self._back_to_list)
-        controller.done.connect(self._back_to_list)
-        return controller
-
-    @property
-    def _is_paying(self) -> bool:
-        return self._record.currentWidget() is not self.inspector
-
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Make the summary card compact in a short window."""
         super().resizeEvent(event)
@@ -666,8 +650,6 @@ class DebtsView(QWidget):
             self.list.table.select_id(rows[0].id)
             if not self._split.is_narrow:
                 self._split.show_panel(SIDE_PANEL_WIDTH)
-        if self._is_paying:
-            self.payment_controller.refresh()
         self._update_inspector()
 
     def _show_empty_state(self, detail: DebtsDetail) -> None:
@@ -720,25 +702,18 @@ class DebtsView(QWidget):
             self.inspector.show_row(row)
 
     def _on_selection_settled(self) -> None:
-        """Show the selected debtor; a payment being entered for another member is saved as a draft."""
+        """Show the selected debtor, and close a form that was opened for another."""
         row = self.list.table.current_row()
         if row is not None and row.id != self.inspector.party_id and self.list.table.hasFocus():
-            self._leave_entry()
+            self._split.leave_form()
         self._update_inspector()
-
-    def _leave_entry(self) -> None:
-        if self._is_paying:
-            self.payment_controller.panel.keep_draft()
-        self._split.leave_form()
-        self._record.setCurrentWidget(self.inspector)
 
     def _show_debtor(self) -> None:
         if not self._split.is_panel_shown:
-            self._leave_entry()
             self._split.show_record()
 
     def _back_to_list(self) -> None:
-        self._leave_entry()
+        self._split.leave_form()
         if self._split.is_narrow:
             self._split.hide_panel()
         self.list.table.setFocus()
@@ -761,15 +736,11 @@ class DebtsView(QWidget):
         """Open the payment form for the selected debtor; focus then returns to the list."""
         if (row := get_single_row(self.list.table, self._context)) is None or not self.inspector.pay.isEnabled():
             return
-        if not row.is_for_dues:
-            self._context.go_to(CollectReceivableRoute(row.dues[0].id))
+        self.list.table.setFocus()
+        if row.is_for_dues:
+            open_payment_form(self, self._context, party_id=row.id, choices=DEBT_CHOICES)
         else:
-            self._selection_timer.stop()
-            self._update_inspector()
-            self.payment_controller.panel.set_today(self.column_context.today)
-            self._record.setCurrentWidget(self.payment_controller.panel)
-            self._split.show_record()
-            self.payment_controller.begin_entry(row.id)
+            open_payment_form(self, self._context, receivable_id=row.dues[0].id)
 
     @needs(Permission.MONEY)
     def new_record(self) -> None:
@@ -851,7 +822,7 @@ class DebtsView(QWidget):
 
     def on_escape(self) -> None:
         """Leave the open form, else clear the search, else close the panel."""
-        if self._split.is_panel_shown and (self._is_paying or self._split.form() is not None):
+        if self._split.is_panel_shown and self._split.form() is not None:
             self._back_to_list()
         elif self.list.search.text():
             self.list.search.clear()

@@ -30,9 +30,8 @@ from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import DebtRow
 from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
 from secretariat.features.dues.text import format_payment_reversal
-from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
-from secretariat.features.ledger.rules import ZERO, PaymentReversal
+from secretariat.features.ledger.rules import ZERO, PaymentMethod, PaymentReversal
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.actions import act, submit_form_command
@@ -43,6 +42,7 @@ from secretariat.ui.permissions import with_permission
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -218,7 +218,8 @@ def build_refund_form(payment: PaymentRow, currency_code: str, today: date, draf
         required=True,
     )
     form.add("refunded_on", _("Refunded on"), DateEdit(DateTense.PAST, today, today=lambda: today), 6, required=True)
-    form.add("method", pgettext("payment", "Means"), PaymentMethodSelector())
+    methods = (PaymentMethod.TRANSFER, PaymentMethod.CHEQUE, PaymentMethod.CARD, PaymentMethod.CASH)
+    form.add("method", pgettext("payment", "Means"), ComboField([(method, _(method.label)) for method in methods]))
     sentence = _(
         "{name} has a credit of {credit} on payment {number}. Enter the amount refunded. The dues stay paid.",
         name=payment.name,

@@ -29,6 +29,7 @@ from secretariat.features.dues.ui.payments_view import PaymentsView
 from secretariat.features.dues.ui.rates_view import RatesView
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.dues.ui.season_view import SeasonView
+from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.ui.context import UiContext
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
@@ -176,8 +177,7 @@ class DuesPage(Page):
             return
         match route:
             case CollectReceivableRoute(receivable_id):
-                self._open_batch_entry(with_waiting_cheques=False)
-                self.batch.collect(receivable_id)
+                open_payment_form(self, self.context, receivable_id=receivable_id)
                 return
         if self._is_club and not isinstance(route, (PaymentsRoute, DuesScalesRoute)):
             self.show_subtab("dues")

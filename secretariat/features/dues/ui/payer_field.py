@@ -17,7 +17,7 @@ from PySide6.QtWidgets import QFrame, QLineEdit, QStyledItemDelegate, QStyleOpti
 from secretariat.application import Application
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.core.text_normalization import collapse_spaces, is_same_name, name_key, parse_search_terms, search_key
 from secretariat.db.change_feed import Changes
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
@@ -262,6 +262,7 @@ class PayerNameEdit(QLineEdit):
         return (
             not is_exact,
             not is_prefix,
+            not all(word in payer.search_key for word in words),  # a parent comes before her children
             not account.dues,
             not is_usual,
             not name.startswith(sought),
@@ -277,7 +278,9 @@ class PayerNameEdit(QLineEdit):
             return "\n".join((title, invoice, format_money(balance, self._cache.currency)))
         expected = [due.id for due in account.dues if due.id in account.expected or not due.is_due]
         detail = format_account_debts(account, expected) or format_no_dues_reason(account)
-        if account.paid_by and account.dues:
+        if account.guardian and account.dues:
+            detail = join_details(detail, _("Payer: {name}", name=account.guardian))
+        elif account.paid_by and account.dues:
             name = self._main_payer.name if self._main_payer.name in account.paid_by else [*account.paid_by][-1]
             detail = _("Previously paid by {name}", name=name)
         amount = format_money(account.expected_amount, self._cache.currency) if account.dues else ""

@@ -231,7 +231,8 @@ class PaymentEntry:
         parts = self.split_own_amount(cache).parts
         is_listed = self.ticked is not None and not any(due.held for due in self.ticked.dues)
         if is_listed or (self.category_id is not None and not parts):
-            return "", ""
+            guardian = cache.get_account(self.payer).guardian
+            return ("help", _("Payer: {name}", name=guardian)) if guardian else ("", "")
         return get_member_hint(cache, self.payer, parts)
 
     def _get_debt_warning(self, cache: PayerCache) -> FieldHint:

@@ -27,7 +27,6 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
     PaymentDestinations,
 )
 from secretariat.features.dues.rules import apply_allocations
-from secretariat.features.ledger.duplicates import DuplicateChequeError
 from secretariat.features.dues.ui.debt_checklist import DebtChecklist
 from secretariat.features.dues.ui.payer_field import (
     PayerCache,
@@ -45,6 +44,7 @@ from secretariat.features.dues.ui.payment_form_lines import (
     PaymentAccountComboBox,
     align_with_fields,
 )
+from secretariat.features.ledger.duplicates import DuplicateChequeError
 from secretariat.features.ledger.rules import ZERO, CategoryKey, PaymentMethod
 from secretariat.features.ledger.ui.shared.payment_means_picker import PaymentMeansPicker
 from secretariat.features.members.rows import PayerRow
@@ -538,7 +538,11 @@ class PaymentForm(CardPanel):
             self._start_double_enter_guard()
         elif isinstance(error, ValidationError):
             key, message = next((key, str(field_error)) for key, field_error in error.errors.items())
-            controls: dict[str, QWidget] = {"paid_on": self.paid_on, "amount": self.amount}
+            controls: dict[str, QWidget] = {
+                "paid_on": self.paid_on,
+                "amount": self.amount,
+                "cheque_number": self._get_next_field(self.amount),
+            }
             self.focus(controls.get(key, self.name))
         elif isinstance(error, DuplicateChequeError):
             detail = _("Correct the cheque number, or type the next name.")

@@ -6,12 +6,11 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from operator import attrgetter
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING
 
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
-from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.roles import Permission
@@ -46,7 +45,6 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     submit_due_command,
 )
 from secretariat.features.dues.ui.enrolment_forms import open_enrolment_dialog
-from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
 from secretariat.features.dues.ui.rates_view import open_new_season_dialog
 from secretariat.features.dues.ui.season_card import SeasonCard
 from secretariat.features.dues.ui.season_columns import (
@@ -60,12 +58,11 @@ from secretariat.features.dues.ui.shared.discount_dialog import open_discount_di
 from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView
 from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
+from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.commands import BulkChange
 from secretariat.features.members.rules import State
 from secretariat.ui.actions import act
-from secretariat.ui.background_jobs import Job
-from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, ListWithSidePanel, SideForm
 from secretariat.ui.live_query import LiveQuery
@@ -84,15 +81,11 @@ from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 if TYPE_CHECKING:
     from secretariat.application import Application
 
-_SELECTION_DELAY_MS = 80
 _MAX_PARTIAL_RELOAD = 100
 
 
 class SeasonView(QWidget):
-    """List the members of a season with what they were asked and have paid; the side panel takes a payment.
-
-    Where dues are called, payments are typed one after the other, so the panel stays open.
-    """
+    """List the members of a season with what they were asked and have paid."""
 
     def __init__(self, page: Page) -> None:
         super().__init__()
@@ -102,20 +95,17 @@ class SeasonView(QWidget):
         self._has_calls = context.member_kind.has_organisations
         self._season: SeasonList | None = None
         self._year: int | None = None
-        self._draft_job: Job | None = None
+        self._selected_id: int | None = None
         self.column_context = DuesColumnContext()
         self.card = SeasonCard(has_calls=self._has_calls)
         self.credit_offer = ResultStrip()
         self.enrol_with_credit = button(_("Use the credit…"), compact=True, on=self._enrol_credit_holders)
         self.credit_offer.add_action(self.enrol_with_credit)
         self._build_list()
-        self.payment_controller = PaymentPanelController(context, self, get_choices=self._get_payment_choices)
-        self.payment = self.payment_controller.panel
         self.year_actions = CampaignController(context, self)
         self._empty = EmptyState("euro", "")
-        self._split = ListWithSidePanel(self.card, self.credit_offer, self.list, empty=self._empty, record=self.payment)
+        self._split = ListWithSidePanel(self.card, self.credit_offer, self.list, empty=self._empty, record=QWidget())
         self.setLayout(column(self._split, spacing=0))
-        self._selection_timer = make_debounce_timer(self, _SELECTION_DELAY_MS, self._follow_selection)
         self._extra_menus = [
             build(DuesView(self, context, self._show_form)) for build in DUE_MENUS.enabled(context.features)
         ]
@@ -126,8 +116,6 @@ class SeasonView(QWidget):
             headcounts.is_already_shown = lambda changes: (
                 "payment" in changes.tables and changes.tables.keys() <= PAYMENT_TABLES
             )
-        else:
-            self.payment_controller.done.connect(self._close_panel)
         self._connect_list()
         self._connect_card()
         self._load(None)
@@ -148,8 +136,9 @@ class SeasonView(QWidget):
         self.activity.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.has_left = button(_("Record the departure…"), compact=True, on=self.record_departures)
         self.enrol = button(_("Enrol again"), on=self.enrol_selection)
-        kind: Literal["secondary", "primary"] = "secondary" if self._has_calls else "primary"
-        self.has_paid = button(_("Has paid"), kind, icon="check", on=self.mark_selection_paid)
+        self.has_paid = button(
+            _("Has paid"), "secondary" if self._has_calls else "primary", icon="check", on=self.mark_selection_paid
+        )
         self.list.chips.add_widget(self.has_left)
         for widget in (self.activity, self.enrol, self.has_paid):
             self.list.bar.insertWidget(self.list.bar.indexOf(self.list.columns), widget)
@@ -160,8 +149,7 @@ class SeasonView(QWidget):
 
     def _connect_list(self) -> None:
         table = self.list.table
-        table.current_changed.connect(lambda _member: self._selection_timer.start())
-        self._split.track_selection(table, lambda: self._split.form() is not None)
+        table.current_changed.connect(self._follow_selection)
         table.activated_row.connect(self._activate)
         table.edit_requested.connect(lambda _member: self.edit_record())
         table.remove_requested.connect(self._cancel_dues)
@@ -170,7 +158,6 @@ class SeasonView(QWidget):
         self.list.shown_changed.connect(self._update_footer)
         self.list.filters_cleared.connect(lambda: self.activity.set_value(None))
         self.activity.currentIndexChanged.connect(self._filter_by_activity)
-        self.payment.closed.connect(self._close_panel)
 
     def _connect_card(self) -> None:
         card = self.card
@@ -218,13 +205,10 @@ class SeasonView(QWidget):
         return lambda app: app.dues.refresh_season_list(season, due_ids)
 
     def _show_season(self, season: SeasonList) -> None:
-        is_first = self._season is None
         self._season = season
         self.year_actions.season = season
         self.column_context.currency = season.currency
         self.column_context.today = season.on
-        self.payment_controller.year = season.year
-        self.payment.set_today(season.on)
         self.card.show_season(season)
         self.list.table.setAccessibleName(self.card.title.text())
         self.list.set_rows(season.rows)
@@ -233,17 +217,13 @@ class SeasonView(QWidget):
         self._split.set_empty(is_empty)
         if is_empty:
             self._show_empty_state(season)
-        elif is_first and self._has_calls:
-            self._propose_first_payment()
-        else:
-            self.payment_controller.refresh()
 
     def _show_what_is_used(self, season: SeasonList) -> None:
         """Show the filters, columns and offers that apply to a season, and hide the others."""
         totals = season.totals
         layout = self.list.table.column_layout
         self.list.hide_unused_filters(self._rare_filters)
-        if not self._has_calls:  # elsewhere the user chooses the columns, and the payment panel leaves little room
+        if not self._has_calls:  # elsewhere the user chooses the columns
             layout.set_shown("expected", totals.expected.count > 0)
             layout.set_shown("earlier", totals.earlier > 0)
             self.enrol.setVisible(totals.expected.count > 0)
@@ -268,13 +248,6 @@ class SeasonView(QWidget):
             self.list.model.set_filter("activity", None)
         else:
             self.list.model.set_filter("activity", lambda member: activity_id in member.activity_ids)
-
-    def _propose_first_payment(self) -> None:
-        if not self._split.is_narrow:
-            self._split.show_record()
-        unpaid = next((member for member in self.list.model.shown_rows() if member.balance > 0), None)
-        if unpaid is not None:
-            self.list.table.select_id(unpaid.id)
 
     def _is_empty(self, season: SeasonList) -> bool:
         if self._has_calls:
@@ -338,17 +311,10 @@ class SeasonView(QWidget):
             case RenewalsRoute():
                 self.live.call_when_loaded(self._show_renewals)
             case MemberDuesRoute(party_id):
-                self.live.call_when_loaded(lambda: self._show_member(party_id))
-            case NewPaymentRoute(int(party_id), int(paid_year)):
-                self._enter_season_payment(route, party_id, paid_year)
+                self.live.call_when_loaded(lambda: self._select_member(party_id))
             case NewPaymentRoute(int(party_id)):
-                dues = self._context.opened.dues
-                act(
-                    self._context,
-                    lambda _progress: dues.payment_draft(party_id).proposed_year,
-                    on_done=lambda proposed_year: self._enter_season_payment(route, party_id, proposed_year),
-                    owner=self,
-                )
+                self.live.call_when_loaded(lambda: self._select_member(party_id))
+                open_payment_form(self, self._context, party_id=party_id)
             case NewCampaignRoute():
                 self.start_new_season()
             case CallMissingDuesRoute():
@@ -356,11 +322,6 @@ class SeasonView(QWidget):
                 self.live.call_when_loaded(self.year_actions.call_missing)
             case DuesRoute():
                 self.show_year(None)
-
-    def _enter_season_payment(self, route: Route, party_id: int, year: int | None) -> None:
-        choices = copy_fields(FullPaymentChoices, route, with_housemates=True, for_debts=False)
-        self.show_year(year)
-        self.live.call_when_loaded(lambda: self.enter_payment(party_id, choices))
 
     def _show_debtors(self) -> None:
         totals = self.season.totals
@@ -375,12 +336,6 @@ class SeasonView(QWidget):
         self.list.clear_filters()
         self.list.select_filter(key)
         self.list.hide_unused_filters(self._rare_filters)
-
-    def _show_member(self, party_id: int) -> None:
-        self._select_member(party_id)
-        if self._has_calls:
-            self._split.show_record()
-            self._draft_job = self.payment_controller.load_member(party_id)
 
     def _select_member(self, party_id: int) -> None:
         if not self.list.table.select_id(party_id):
@@ -491,22 +446,18 @@ class SeasonView(QWidget):
             open_new_season_dialog(self, self._context)
 
     @needs(Permission.MONEY)
-    def enter_payment(self, party_id: int, choices: FullPaymentChoices | None = None) -> None:
-        """Open the full payment form for a member, listed or not."""
-        self._select_member(party_id)
-        self._selection_timer.stop()
-        self._split.show_record()
-        self.payment_controller.begin_entry(party_id, choices)
+    def enter_payment(self, party_id: int) -> None:
+        """Open the payment form for a member and the season on screen."""
+        open_payment_form(
+            self, self._context, party_id=party_id, year=self.season.year, choices=self._get_payment_choices()
+        )
 
     @needs(Permission.MONEY)
     def new_record(self) -> None:
         """Open the payment form for the selected member, or batch entry if none is selected."""
         member = self.list.table.current_row()
-        is_panel_behind = self._selection_timer.isActive() or self._draft_job in self._context.runner.jobs()
         if member is None:
             self._context.go_to(NewPaymentRoute())
-        elif self.payment.isVisible() and not is_panel_behind:
-            self.payment.begin_entry()
         else:
             self.enter_payment(member.id)
 
@@ -534,46 +485,33 @@ class SeasonView(QWidget):
 
     # The side panel
 
-    def _follow_selection(self) -> None:
-        member = self.list.table.current_row()
-        if member is None:
-            return
-        if self._split.form() is not None:
-            self._leave_form()
-        if self._split.is_panel_shown:
-            self._draft_job = self.payment_controller.load_member(member.id)
-
     @needs(Permission.MONEY)
     def _open_form(self, form: SideForm) -> None:
         self._show_form(form)
         form.recorded.connect(partial(submit_due_command, self._context, form))
 
     def _show_form(self, form: SideForm) -> None:
-        if self._selection_timer.isActive():  # if it fired later, the timer would replace the form
-            self._selection_timer.stop()
-            self._follow_selection()
         self._split.open_form(form)
         form.closed.connect(self._leave_form)
         form.closed.connect(self.list.table.setFocus)
 
     def _leave_form(self) -> None:
         self._split.leave_form()
-        if not self._has_calls:
-            self._split.hide_panel()
-
-    def _close_panel(self) -> None:
-        self.payment.keep_draft()
         self._split.hide_panel()
-        self.list.table.setFocus()
+
+    def _follow_selection(self, member: SeasonMemberRow | None) -> None:
+        """Close a form that was opened for another member."""
+        selected_id = member.id if member else None
+        if selected_id != self._selected_id and self._split.form() is not None:
+            self._leave_form()
+        self._selected_id = selected_id
 
     def on_escape(self) -> None:
-        """Close the side form, else clear the search, else close the panel."""
+        """Close the side form, else clear the search."""
         if (form := self._split.form()) is not None:
             form.closed.emit()
         elif self.list.search.text():
             self.list.search.clear()
-        elif self._split.is_panel_shown:
-            self._close_panel()
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
@@ -595,8 +533,7 @@ class SeasonView(QWidget):
         if any(member.owed or member.owed_earlier or member.is_to_renew for member in members):
             actions.append((_("Has paid…"), self.mark_selection_paid))
         if len(members) == 1:
-            text = _("Record a payment") if self._has_calls else _("Record another amount…")
-            actions.append((text, partial(self.enter_payment, members[0].id)))
+            actions.append((_("Record a payment"), partial(self.enter_payment, members[0].id)))
         if any(member.can_be_reminded for member in members):
             actions.append((pgettext("dues", "Remind"), partial(self._remind, members)))
         return actions

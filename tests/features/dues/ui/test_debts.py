@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 from PySide6.QtWidgets import QPushButton
+from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
@@ -18,7 +19,6 @@ from secretariat.features.dues.rows.debts import CollectionStatus
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason
 from secretariat.features.dues.ui.debts_view import DebtsView
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rules import PaymentMethod

@@ -61,7 +61,7 @@ def test_nothing_is_cut_and_everything_has_a_name(screen: Screen) -> None:
         assert_no_cut_text(screen.page)
         assert_accessible(screen.page)
     screen.page.show_subtab("dues")
-    screen.page.season.payment.method.choose(PaymentMethod.CHEQUE)
+    screen.page.season.payment.method.set_value(PaymentMethod.CHEQUE)
     screen.page.resize(1366, 639)
     screen.settle()
     assert_no_cut_text(screen.page)
@@ -77,7 +77,7 @@ def test_a_payment_is_typed_and_recorded_from_the_keyboard(screen: Screen, app: 
     view.payment.amount.selectAll()
     qtbot.keyClicks(view.payment.amount, "100")
     assert view.payment.allocation._lines[0].rest.text() == "200,00\u00a0€"
-    view.payment.method.choose(PaymentMethod.CHEQUE)
+    view.payment.method.set_value(PaymentMethod.CHEQUE)
     qtbot.keyClicks(view.payment.cheque, "4471208")
     qtbot.keyClick(view.payment.cheque, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
     screen.settle()

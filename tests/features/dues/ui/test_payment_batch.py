@@ -180,7 +180,7 @@ def test_the_beginning_of_a_bank_that_was_met_is_enough(batch: PaymentBatchView,
 def test_the_same_amount_again_is_recorded_by_one_more_key_but_not_by_a_doubled_one(
     window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
 ) -> None:
-    batch.row.method.choose(PaymentMethod.CASH)
+    batch.row.method.set_value(PaymentMethod.CASH)
     for _twice in range(2):
         enter(hands, "nac")
         hands.press("Shift+Tab")

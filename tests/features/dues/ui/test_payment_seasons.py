@@ -1,8 +1,11 @@
-"""Test the season, the housemates and the earlier debts in « A payé » and in the payment panel."""
+"""Test the season, the housemates and the earlier debts in « A payé » and in the payment form."""
 
 from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
+from pathlib import Path
+from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from PySide6.QtWidgets import QApplication, QCheckBox, QWidget
@@ -10,11 +13,16 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
+from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
+from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog, open_payment_form
+from secretariat.features.ledger.rows import TransactionFilter
+from secretariat.features.ledger.rules import CategoryKey, CategoryKind, PaymentMethod
 from secretariat.ui.context import make_context
 from secretariat.ui.theme import Theme
 from tests.helpers.renewing_club import RenewingClub
+from tests.helpers.services.other_debts import add_sale
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 
 
 class ClubWindow(RenewingClub):
@@ -34,6 +42,11 @@ class ClubWindow(RenewingClub):
     def settle(self) -> None:
         self._qtbot.waitUntil(lambda: not self.context.runner.pending())
         QApplication.processEvents()
+
+    def open_form(self, **preset: Any) -> PaymentForm:
+        open_payment_form(self.window, self.context, **preset)
+        self.settle()
+        return self.window.findChildren(PaymentDialog)[-1].form
 
     def open_dialog(self, party_id: int) -> MarkPaidDialog:
         ask_and_mark_paid(self.window, self.context, [party_id])
@@ -72,41 +85,94 @@ def test_an_earlier_debt_is_paid_only_once_ticked(club: ClubWindow) -> None:
     assert club.balances(club.paul) == {2026: 0, 2027: 0}
 
 
-def test_the_panel_pays_the_season_on_screen_and_its_amount_follows_the_ticks(
+def test_the_form_pays_the_season_on_screen_and_its_amount_follows_the_ticks(
     club: ClubWindow, app: Application
 ) -> None:
-    controller = PaymentPanelController(club.context, club.window, 2027)
-    panel = controller.panel
-    panel.setParent(club.window)
-    panel.set_today(app.today)
-    controller.begin_entry(club.paul)
-    club.settle()
-    debt = next(box for box in panel.findChildren(QCheckBox) if "2026-2027" in box.accessibleName())
+    form = club.open_form(party_id=club.paul, year=2027)
+    debt = next(box for box in form.findChildren(QCheckBox) if "2026-2027" in box.accessibleName())
     debt.click()
-    assert panel.amount.value() == 80
+    assert form.amount.value() == 80
     debt.click()
-    panel.submit()
+    form.submit()
     club.settle()
     assert club.balances(club.paul) == {2026: 40, 2027: 0}
 
 
 @pytest.mark.parametrize(("paid", "left"), [(70, 0), (40, 30)])
-def test_the_panel_deducts_a_credit_from_only_one_of_two_seasons_to_renew(
+def test_the_form_deducts_a_credit_from_only_one_of_two_seasons_to_renew(
     club: ClubWindow, app: Application, paid: int, left: int
 ) -> None:
     app.dues.record_payment(RecordPayment(party_id=club.anne, amount=Decimal(10), paid_on=app.today, keep_credit=True))
     club.go_to(date(2028, 6, 21))
     app.dues.enrol([club.paul], 2028)
-    controller = PaymentPanelController(club.context, club.window)
-    panel = controller.panel
-    panel.setParent(club.window)
-    panel.set_today(app.today)
-    controller.begin_entry(club.anne)
-    club.settle()
-    next(box for box in panel.findChildren(QCheckBox) if "2028-2029" in box.accessibleName()).click()
-    assert panel.amount.value() == 70
-    panel.amount.set_value(Decimal(paid))
-    panel.allocation.set_amount(Decimal(paid))
-    panel.submit()
+    form = club.open_form(party_id=club.anne)
+    next(box for box in form.findChildren(QCheckBox) if "2028-2029" in box.accessibleName()).click()
+    assert form.amount.value() == 70
+    form.amount.set_value(Decimal(paid))
+    form.submit()
     club.settle()
     assert club.balances(club.anne) == {2026: 0, 2027: 0, 2028: left}
+
+
+def test_three_cheques_renew_a_household_and_are_undone_together(club: ClubWindow, app: Application) -> None:
+    form = club.open_form(party_id=club.michel, year=2027)
+    form.cheques_link.click()
+    form.cheques_link.click()
+    club.settle()
+    club.settle()
+    form.window().grab().save("/tmp/form_a.png")
+    assert_no_cut_text(form, allow_elided=True)
+    assert_accessible(form)
+    form.submit()
+    club.settle()
+    cheques = app.dues.payments()[2::-1]
+    assert [str(cheque.amount) for cheque in cheques] == ["71.66", "71.67", "71.67"]
+    assert [cheque.kept_until and cheque.kept_until.month for cheque in cheques] == [None, 7, 8]
+    assert app.dues.payment_draft(club.annie, 2027).expected == 0
+    app.undo()
+    assert (club.balances(club.michel), club.balances(club.annie)) == ({2026: 0}, {2026: 0})
+
+
+def test_cheques_must_add_up_and_have_different_numbers(club: ClubWindow, qtbot: QtBot) -> None:
+    form = club.open_form(party_id=club.paul)
+    form.cheques_link.click()
+    for line in form.cheques.lines:
+        qtbot.keyClicks(line.number, "12")
+    form.submit()
+    assert form.strip.text.text() == "Deux chèques portent le même numéro."
+    form.cheques.lines[0].amount.selectAll()
+    qtbot.keyClicks(form.cheques.lines[0].amount, "5")
+    form.submit()
+    assert form.strip.text.text() == "Le total des chèques est différent du montant du paiement."
+
+
+def test_a_refund_without_a_payer_goes_to_its_expense_with_its_file_and_is_questioned_when_repeated(
+    club: ClubWindow, app: Application, tmp_path: Path
+) -> None:
+    expense = next(category for category in app.ledger.categories() if category.kind is CategoryKind.EXPENSE)
+    file = tmp_path / "avis.txt"
+    file.write_bytes(b"40")
+    club.context.ask = Mock(return_value=False)
+    for _twice in range(2):
+        form = club.open_form(is_income=True, method=PaymentMethod.TRANSFER)
+        form.amount.set_value(Decimal(40))
+        form.income.category.set_value(expense.id)
+        form.income.description.setText("Trop-perçu")
+        form.income.receipt.set_value(str(file))
+        form.submit()
+        club.settle()
+    form.window().grab().save("/tmp/form_b.png")
+    (refund,) = app.ledger.transactions(TransactionFilter(category_id=expense.id))
+    assert (refund.amount, refund.description, refund.receipt_name) == (40, "Trop-perçu", "avis.txt")
+    club.context.ask.assert_called_once()
+
+
+def test_a_gift_or_a_sale_leaves_the_dues_of_its_payer_unpaid(club: ClubWindow, app: Application) -> None:
+    form = club.open_form(party_id=club.paul, category=CategoryKey.GIFTS)
+    form.amount.set_value(Decimal(30))
+    form.submit()
+    club.settle()
+    club.open_form(receivable_id=add_sale(app, "Maillot", 40, party_id=club.paul)).submit()
+    club.settle()
+    assert [payment.parts[0].label for payment in app.dues.payments()[:2]] == ["Maillot", "Don"]
+    assert club.balances(club.paul) == {2026: 40}

@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton
 from pytestqt.qtbot import QtBot
+from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector, PaymentPanel
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -30,7 +31,6 @@ from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.search import load_overdue_details
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector, PaymentPanel
 from secretariat.features.dues.ui.rates_view import NewSeasonDialog
 from secretariat.features.dues.ui.season_columns import EARLIER, TO_RENEW
 from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog

@@ -12,15 +12,14 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.roles import Permission
-from secretariat.core.routes import NewPaymentRoute
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices, FullPaymentPlan
-from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
+from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.ui.shared.payment_means_picker import PaymentMeansPicker
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -94,6 +93,7 @@ class MarkPaidDialog(ModalDialog):
         super().__init__(parent, _("Payment"), _format_names(proposal.plan.names.values()))
         self.setMinimumWidth(520)
         self._context = context
+        self._screen = parent
         self._party_ids = proposal.party_ids
         self._year = proposal.year
         self._choices = proposal.choices
@@ -109,7 +109,7 @@ class MarkPaidDialog(ModalDialog):
         self.housemate_boxes: dict[tuple[int, ...], QCheckBox] = {}
         self.debt_boxes: dict[int, QCheckBox] = {}
         self._boxes = column(spacing=4)
-        self.method = PaymentMethodSelector()
+        self.method = PaymentMeansPicker(context)
         self.method.set_value(PaymentMethod.CHEQUE if context.member_kind.has_persons else PaymentMethod.TRANSFER)
         self.paid_on = DateEdit(DateTense.PAST, context.today(), today=context.today)
         self.form = FormWidget()
@@ -119,10 +119,12 @@ class MarkPaidDialog(ModalDialog):
         self.strip = ResultStrip("bad")
         self.strip.set_result("bad", "")
         fill_layout(self.body, self.summary, self._boxes, self.form, self.strip, None)
-        self.other_amount = button(_("Another amount…"), "link", on=self._open_payment_form)
-        self.footer.insertWidget(0, self.other_amount)
+        self.full_form_link = button(_("Part payment, cheque number…"), "link", on=self._open_payment_form)
+        self.footer.insertWidget(0, self.full_form_link)
         self.add_button(_("Cancel"), on=self.reject)
-        self.save_button = self.add_button(_("Save"), "primary", icon="check", on=self.submit, is_default=True)
+        self.save_button = self.add_button(
+            pgettext("payment", "Record"), "primary", icon="check", on=self.submit, is_default=True
+        )
         self._show_plan(proposal.plan)
         self.save_button.setFocus()
 
@@ -131,7 +133,11 @@ class MarkPaidDialog(ModalDialog):
         if not self.save_button.isEnabled():
             return
         mark_paid = partial(
-            self._context.opened.dues.mark_paid, self._party_ids, year=self._year, choices=self._choices
+            self._context.opened.dues.mark_paid,
+            self._party_ids,
+            year=self._year,
+            choices=self._choices,
+            account_id=self.method.account_id(),
         )
         answer: tuple[PaymentMethod, date] | None = build_command_from_form(
             self.form, lambda values: (values["method"], values["paid_on"]), on_refused=self._show_error
@@ -163,7 +169,7 @@ class MarkPaidDialog(ModalDialog):
         for box in self.housemate_boxes.values():
             set_shown(box, self._choices.with_season)
         self.form.setEnabled(plan.total > 0)
-        set_shown(self.other_amount, len(plan.names) == 1)
+        set_shown(self.full_form_link, len(plan.names) == 1)
         self.save_button.setEnabled(bool(plan.charges))
 
     def _add_boxes(self, plan: FullPaymentPlan) -> None:
@@ -221,8 +227,16 @@ class MarkPaidDialog(ModalDialog):
     def _open_payment_form(self) -> None:
         self.reject()
         (party_id,) = self._plan.names
-        year = self._plan.years[0] if self._choices.for_debts else self._year
-        self._context.go_to(copy_fields(NewPaymentRoute, self._choices, party_id=party_id, year=year))
+        open_payment_form(
+            self._screen,
+            self._context,
+            party_id=party_id,
+            year=self._year,
+            choices=self._choices,
+            method=self.method.value(),
+            account_id=self.method.account_id(),
+            paid_on=self.paid_on.value(),
+        )
 
 
 def _format_summary(plan: FullPaymentPlan) -> str:

@@ -1,0 +1,69 @@
+"""Load the payment form's data for a given due, place, sale or grant."""
+
+from collections.abc import Collection
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.features.association.queries import load_currency
+from secretariat.features.dues.models import Campaign
+from secretariat.features.dues.queries.other_debts import load_other_charges
+from secretariat.features.dues.queries.payments_and_credits import load_open_charges
+from secretariat.features.dues.rows import OpenDue, PaymentDraft
+from secretariat.features.dues.rows.deposit_slips_and_batches import get_payer_key
+from secretariat.features.dues.rules import Charge
+from secretariat.features.ledger.models import Invoice, InvoiceItem, Split
+from secretariat.features.ledger.queries.allocations import load_credits, load_held_amounts
+from secretariat.features.ledger.queries.invoices import select_invoiced
+from secretariat.features.ledger.queries.receivables import load_receivable_rows
+from secretariat.features.ledger.rows import ReceivableFilter
+from secretariat.features.ledger.rules import ZERO, CategoryKind
+from secretariat.features.members.models import Party
+
+
+def load_receivable_draft(session: Session, receivable_ids: Collection[int]) -> PaymentDraft:
+    """Propose receivables of one debtor with the rest of their invoice, and offer the debtor's other debts.
+
+    The party id is 0 for a debtor who is not in the directory. Raises ``UserError`` if nothing is left to pay.
+    """
+    invoices = select_invoiced(Invoice.id, Invoice.party_id).where(InvoiceItem.receivable_id.in_(receivable_ids))
+    customer_ids = dict(session.execute(invoices).all())
+    items = select(InvoiceItem.receivable_id).where(InvoiceItem.invoice_id.in_(customer_ids))
+    ids = {*receivable_ids, *session.scalars(items)}
+    rows = load_receivable_rows(session, ReceivableFilter(ids=tuple(ids), side=CategoryKind.INCOME))
+    if not rows:
+        raise UserError(N_("There is nothing left to pay."))
+    party_id = next(iter(customer_ids.values()), rows[0].party_id)
+    name = session.scalar(select(Party.name).where(Party.id == party_id)) or rows[0].name
+    dues = load_open_charges(session, [party_id], with_covered=True).get(party_id or 0, ())
+    others = load_other_charges(session, get_payer_key(party_id, name), ids)
+    held = load_held_amounts(session, Split.receivable_id.in_([charge.id for charge in (*dues, *others)]))
+    seasons = dict(session.execute(select(Campaign.year, Campaign.label)).all())
+    references = {row.id: row.reference for row in rows}
+
+    def offer(charge: Charge, label: str) -> OpenDue:
+        covered = held.get(charge.id, ZERO)
+        return OpenDue(
+            charge=charge,
+            reference=references.get(charge.id, ""),
+            label=label,
+            held=covered,
+            is_proposed=charge.id in ids,
+            expected=max(charge.balance - covered, ZERO),
+        )
+
+    open_dues = tuple(offer(due, seasons.get(due.year) or due.year_label) for due in dues)
+    open_others = tuple(offer(debt, debt.label) for debt in others)
+    return PaymentDraft(
+        party_id=party_id or 0,
+        number="",
+        name=name,
+        dues=open_dues,
+        others=open_others,
+        credit=sum((credit.amount for credit in load_credits(session, [party_id or 0]).get(party_id or 0, ())), ZERO),
+        owed=sum((due.balance for due in dues), ZERO),
+        expected=sum((due.expected for due in (*open_dues, *open_others) if due.is_proposed), ZERO),
+        currency=load_currency(session).code,
+    )
