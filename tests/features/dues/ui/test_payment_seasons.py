@@ -120,7 +120,6 @@ def test_three_cheques_renew_a_household_and_are_undone_together(club: ClubWindo
     form.cheques_link.click()
     club.settle()
     club.settle()
-    form.window().grab().save("/tmp/form_a.png")
     assert_no_cut_text(form, allow_elided=True)
     assert_accessible(form)
     form.submit()
@@ -144,6 +143,7 @@ def test_cheques_must_add_up_and_have_different_numbers(club: ClubWindow, qtbot:
     qtbot.keyClicks(form.cheques.lines[0].amount, "5")
     form.submit()
     assert form.strip.text.text() == "Le total des chèques est différent du montant du paiement."
+    form.window().reject()
 
 
 def test_a_refund_without_a_payer_goes_to_its_expense_with_its_file_and_is_questioned_when_repeated(
@@ -161,10 +161,10 @@ def test_a_refund_without_a_payer_goes_to_its_expense_with_its_file_and_is_quest
         form.income.receipt.set_value(str(file))
         form.submit()
         club.settle()
-    form.window().grab().save("/tmp/form_b.png")
     (refund,) = app.ledger.transactions(TransactionFilter(category_id=expense.id))
     assert (refund.amount, refund.description, refund.receipt_name) == (40, "Trop-perçu", "avis.txt")
     club.context.ask.assert_called_once()
+    form.window().reject()
 
 
 def test_a_gift_or_a_sale_leaves_the_dues_of_its_payer_unpaid(club: ClubWindow, app: Application) -> None:
