@@ -117,7 +117,7 @@ from secretariat.features.grants.commands import ShareExpenses
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.forms import open_grant_answers_form
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
-from secretariat.features.ledger.commands import ReceiptFile, SaveAccount, SaveFinanceCategory
+from secretariat.features.ledger.commands import ReceiptFile, SaveAccount, SaveFinanceCategory, SaveTreasurerComment
 from secretariat.features.ledger.models import Account, Transaction
 from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
 from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveDocument
@@ -979,6 +979,7 @@ EXPECTED_STATE_FIELDS = (
     lambda: SaveReportChapter.over,
     lambda: SaveReportSentence.over,
     lambda: SaveRetentionYears.over,
+    lambda: SaveTreasurerComment.over,
     lambda: SetBlock.over,
     lambda: SetRelatedMembersLimits.over,
     lambda: SetTicketTypes.previous,

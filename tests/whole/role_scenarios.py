@@ -26,7 +26,13 @@ from secretariat.features.grants.commands import SaveActionBudget
 from secretariat.features.grants.rules import GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.bank_models import BankStatement
-from secretariat.features.ledger.commands import SaveAccount, SaveFinanceCategory, SaveTransaction, SplitDraft
+from secretariat.features.ledger.commands import (
+    SaveAccount,
+    SaveFinanceCategory,
+    SaveTransaction,
+    SaveTreasurerComment,
+    SplitDraft,
+)
 from secretariat.features.ledger.models import ConversionNote
 from secretariat.features.ledger.rules import CategoryKey, CategoryKind, PaymentMethod
 from secretariat.features.mail.models import Message
@@ -101,6 +107,7 @@ def test_accounts_bank_and_budgets(app: Application) -> None:
         unit.add(ConversionNote(code="test", amount=Decimal(1)))
         statement_id = unit.session.scalars(select(BankStatement.id)).one()
     app.service(BankService).set_balance(statement_id, Decimal(140))
+    finance.save_report_comment(SaveTreasurerComment(year=2026, text="Bonne année."))
     finance.mark_conversion_notes_read()
     vat = SaveTransaction(paid_on=app.today, splits=(SplitDraft(Decimal(-20), VAT_ROW_ID),), method=PaymentMethod.CASH)
     finance.delete_transactions([app.service(TransactionListService).save(vat)])

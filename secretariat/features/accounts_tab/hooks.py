@@ -22,7 +22,7 @@ from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContrib
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, TodoOwner, Urgency
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PaletteCommand
 from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
-from secretariat.hookspecs.window import PAGES, PageSpec, Tab
+from secretariat.hookspecs.window import PAGES, SETTINGS_SECTIONS, PageSpec, SectionSpec, Tab
 
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from secretariat.core.routes import Route
     from secretariat.features.accounts_tab.ui.transactions_page import TransactionsPage
     from secretariat.ui.context import UiContext
+    from secretariat.ui.kit.settings_section import SettingsSection
     from secretariat.ui.page_base import Page
 
 
@@ -165,6 +166,21 @@ def _list_report_commands() -> list[PaletteCommand]:
             route=FinancialReportRoute(),
         )
     ]
+
+
+def _load_basis_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.accounts_tab.ui.basis_settings import AccountingBasisSection
+
+    return AccountingBasisSection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE,
+    SectionSpec(
+        key="accounting", label=N_("Accounts"), icon="bank", load=_load_basis_section, help_page="rapport-financier"
+    ),
+    order=65,
+)
 
 
 @REPORT_FIGURES.implement(FEATURE)

@@ -14,6 +14,8 @@ from sqlalchemy.orm import Session
 from secretariat.core.text_normalization import name_key, normalize
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_locked_until
+from secretariat.features.closing.queries.closing_checks import find_balance_issues
+from secretariat.features.closing.rows import ClosingIssue
 from secretariat.features.ledger.queries.financial_report import load_book_years, load_financial_report
 from secretariat.features.ledger.report_tables import format_report_title
 from secretariat.features.ledger.rows.financial_report import FinancialReport
@@ -44,6 +46,7 @@ class FinancialReportDetail:
     report: FinancialReport
     years: tuple[int, ...]
     assembly: AccountsAssembly | None
+    warnings: tuple[ClosingIssue, ...]
 
 
 class FinancialReportService(BaseService):
@@ -72,7 +75,12 @@ class FinancialReportService(BaseService):
                     is_up_to_date=bool(digest) and digest == hashlib.sha256(_render(session, report)).hexdigest(),
                 )
             years = {year, *(period.first_on.year for period in load_book_years(session, today))}
-            return FinancialReportDetail(report=report, years=tuple(sorted(years, reverse=True)), assembly=assembly)
+            return FinancialReportDetail(
+                report=report,
+                years=tuple(sorted(years, reverse=True)),
+                assembly=assembly,
+                warnings=find_balance_issues(session, report.period, today),
+            )
 
     def attach_to_assembly(self, year: int, meeting_id: int) -> None:
         """Put a year's report among a meeting's documents, in the place of the one expected or attached earlier."""

@@ -29,6 +29,7 @@ from secretariat.features.bank.rules.matching_types import (
     MatchKind,
     attribute_to_payer,
     build_category_share,
+    choose_category_key,
 )
 from secretariat.features.bank.text import (
     QUESTIONS,
@@ -113,7 +114,7 @@ def list_unmatched_lines(context: CommandContext, arguments: Any) -> None:
         )
         for rank, proposal in enumerate(row.proposals, 1):
             reason = format_match_proof(proposal) if proposal.is_certain else " ; ".join(_format_clues(proposal, row))
-            echo(f"    {rank}. [{proposal.score}] {format_shares_summary(proposal.shares)} — {reason}")
+            echo(f"    {rank}. {format_shares_summary(proposal.shares)} — {reason}")
     echo(_format_unmatched_count(len(rows)))
 
 
@@ -177,7 +178,9 @@ def _build_share(
     ``other`` takes the category that the label names, else a sundry one. ``transfer`` takes the account that is
     proposed, else the only other one.
     """
-    offered = [item for item in _get_service(app).counterparts() if item.account_id != row.account_id]
+    offered = [
+        item for item in _get_service(app).counterparts() if item.account_id != row.account_id and item.accepts(amount)
+    ]
     by_key = {item.key: item for item in offered}
     accounts = [item for item in offered if item.account_kind]
     counterpart: Counterpart | None
@@ -189,10 +192,10 @@ def _build_share(
     elif name == "other":
         sundry = by_key.get(CategoryKey.OTHER_INCOME if amount > 0 else CategoryKey.OTHER_EXPENSES)
         counterpart = find_named_counterpart([item for item in offered if item.category_id], label, amount) or sundry
+    elif name in _HEADINGS:
+        counterpart = by_key.get(choose_category_key(_HEADINGS[name], amount))
     else:
-        counterpart = (
-            by_key.get(_HEADINGS[name]) if name in _HEADINGS else find_named_counterpart(offered, name, amount)
-        )
+        counterpart = find_named_counterpart(offered, name, amount)
     if counterpart is None:
         names = format_list([item.name for item in (accounts if name == "transfer" else offered)])
         raise NotFoundError(N_("Instead of “{name}”, give one of these names: {names}."), name=name, names=names)
@@ -265,6 +268,7 @@ def _serialize_line(row: ReconciliationLineRow) -> dict[str, object]:
 
 def _serialize_shares(shares: tuple[BankLineShare, ...]) -> list[dict[str, object]]:
     headings: dict[CategoryKey | None, str] = {key: name for name, key in _HEADINGS.items()}
+    headings[CategoryKey.EVENT_COSTS] = "event"
     return [
         {key: value for key, value in share._asdict().items() if not key.endswith("_id")}
         | {

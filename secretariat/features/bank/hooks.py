@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from secretariat.core.i18n import N_
 from secretariat.core.routes import BankLinesRoute
 from secretariat.features.bank import FEATURE
-from secretariat.features.closing.hookspecs import CLOSING_CHECKS
+from secretariat.features.closing.hookspecs import BALANCE_CHECKS
 from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
@@ -25,7 +25,8 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.db.change_journal import RowChange
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.features.closing.rows import ClosingIssue, PeriodAccounts
+    from secretariat.features.closing.rows import ClosingIssue
+    from secretariat.features.ledger.rules.periods import AccountingPeriod
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
 
@@ -44,11 +45,11 @@ def _load_probable_payments(session: Session) -> dict[int, date]:
     return load_probable_payment_dates(session)
 
 
-@CLOSING_CHECKS.implement(FEATURE)
-def _find_closing_issues(session: Session, accounts: PeriodAccounts) -> list[ClosingIssue]:
+@BALANCE_CHECKS.implement(FEATURE)
+def _find_balance_issues(session: Session, span: AccountingPeriod, today: date) -> list[ClosingIssue]:
     from secretariat.features.bank.queries.closing_checks import find_bank_issues
 
-    return find_bank_issues(session, accounts)
+    return find_bank_issues(session, span, today)
 
 
 def _add_commands(commands: Any) -> None:

@@ -17,6 +17,7 @@ from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date
 from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.payouts import cover_payout
 from secretariat.features.bank.queries.matching_context import select_bank_movements
 from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, DIRECT_DEBIT_PATTERN, extract_payer_name
 from secretariat.features.bank.rules.matching_types import BankLineShare, BankMovement, Counterpart, MatchKind
@@ -111,7 +112,16 @@ class BankMatchRecorder:
             links = self._iter_links(line, command.shares)
             rows += (common | link._asdict() | {"rank": rank} for rank, link in enumerate(links))
         self._enrolment.link_payments([row["transaction_id"] for row in rows if row["is_recorded"]])
-        return self._unit.insert_rows(BankMatch, rows)
+        match_ids = self._unit.insert_rows(BankMatch, rows)
+        self._cover_payouts()  # last, because the other lines may bring the payments of a payout
+        return match_ids
+
+    def _cover_payouts(self) -> None:
+        for command in self._commands:
+            for share in command.shares:
+                if share.counterpart and share.account_kind is AccountKind.ONLINE and share.amount > 0:
+                    online = self._unit.get(Account, self._get_account_id(share.counterpart))
+                    cover_payout(self._unit, self.lines[command.line_id], online)
 
     def _iter_links(self, line: BankMovement, shares: Sequence[BankLineShare]) -> Iterator[_Link]:
         if rest := line.amount - sum(share.amount for share in shares):

@@ -137,6 +137,42 @@ class ReconciliationLineRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class OutstandingItem:
+    """Describe a transaction that counts in the ledger but not on a statement; in the opposite case it is negated."""
+
+    id: int
+    booked_on: date
+    amount: Decimal
+    name: str
+    is_issued_cheque: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BankReconciliation:
+    """Hold an account's sum at the end of ``on``: statement + outstanding items − lines to match = ledger.
+
+    Money counted twice balances that sum too, so ``overdue`` holds the items that a statement should show by now.
+    """
+
+    account: str
+    on: date
+    statement_balance: Decimal | None
+    outstanding: tuple[OutstandingItem, ...]
+    waiting_total: Decimal
+    book_balance: Decimal
+    overdue: tuple[OutstandingItem, ...]
+    has_two_balances: bool  # otherwise the opening balance comes from the only one, which is compared with itself
+
+    @property
+    def difference(self) -> Decimal | None:
+        """Return what the ledger holds beyond the sum, or None if no statement gives a balance."""
+        if self.statement_balance is None:
+            return None
+        expected = self.statement_balance + sum(item.amount for item in self.outstanding) - self.waiting_total
+        return self.book_balance - expected
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class BankAccountDetail:
     """Hold an account with its statements, oldest unmatched lines and latest matched lines.
 
@@ -151,7 +187,7 @@ class BankAccountDetail:
     unmatched: tuple[ReconciliationLineRow, ...]
     matched: tuple[ReconciliationLineRow, ...]
     findings: tuple[AccountFinding, ...]
-    has_two_balances: bool  # completeness can only be checked between two balances
+    reconciliation: BankReconciliation | None  # None for HelloAsso and in another currency
     paid_out_on: date | None
     fees: tuple[Decimal, ...]
 

@@ -44,6 +44,7 @@ class ClosingIssueKind(enum.StrEnum):
     BANK_DIFFERENCE = "apart"
     UNSEEN = "unseen"
     NEGATIVE_CASH = "negative_cash"
+    NEGATIVE_ONLINE = "negative_online"
     CHEQUES = "cheques"
     KEPT = "kept"
     CREDITS = "credits"

@@ -89,6 +89,9 @@ def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
         case ClosingIssueKind.NEGATIVE_CASH:
             title = _("“{account}” is below zero on {date}", account=gap.account, date=last)
             return title, _("{amount}: an income or a cash withdrawal is missing", amount=amount)
+        case ClosingIssueKind.NEGATIVE_ONLINE:
+            title = _("“{account}” has paid out more than it received", account=gap.account)
+            return title, _("Its balance is {amount}. Import or enter the missing payments.", amount=amount)
         case ClosingIssueKind.CHEQUES:
             title = ngettext("{count} cheque not deposited", "{count} cheques not deposited", count)
             return title, _("{amount}, counted as cheques to deposit", amount=amount)

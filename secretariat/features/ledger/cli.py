@@ -103,6 +103,10 @@ def print_report(context: CommandContext, arguments: Any) -> None:
                 for line in table.lines
             ],
         )
+    if report.comment:
+        echo("")
+        for text in report.comment.splitlines():
+            echo(text)
 
 
 def _build_report_json(report: FinancialReport) -> dict[str, object]:
@@ -111,6 +115,7 @@ def _build_report_json(report: FinancialReport) -> dict[str, object]:
         "year": report.year,
         "basis": report.basis.value,
         "currency": report.currency,
+        "comment": report.comment,
         **{name: f"{getattr(report, name):.2f}" for name in totals},
         "categories": [
             {"name": row.name, "kind": row.kind.value, "amount": f"{row.amount:.2f}"}

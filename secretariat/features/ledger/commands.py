@@ -165,3 +165,12 @@ class SaveReceivable:
         if self.due_on is not None and self.due_on < self.called_on:
             check.add_error("due_on", N_("The due date cannot be before the date."))
         check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveTreasurerComment:
+    """Set the comment on the financial report of the year that starts in ``year``; an empty text removes it."""
+
+    year: int
+    text: str
+    over: str | None = None  # the text as displayed, to detect concurrent changes

@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import ForeignKey, UniqueConstraint
+from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_, _
@@ -90,6 +90,16 @@ class Budget(Record):
     category_id: Mapped[int] = mapped_column(ForeignKey("finance_category.id"))
     year: Mapped[int]
     amount: Mapped[Decimal] = mapped_column(Cents)
+
+
+class TreasurerComment(Record):
+    """Store the text printed under the financial report of the year that starts in ``year``."""
+
+    __tablename__ = "treasurer_comment"
+    __extra__ = (UniqueConstraint("year"),)
+
+    year: Mapped[int]
+    text: Mapped[str] = mapped_column(Text)
 
 
 class Receivable(Record):
@@ -439,5 +449,5 @@ PERSONAL_DATA_SPECS = (
         file=Transaction.receipt_digest,
         dated=Transaction.paid_on,
     ),
-    *ownerless_tables(N_("Accounts"), Account, FinanceCategory, Budget, Split, ConversionNote),
+    *ownerless_tables(N_("Accounts"), Account, FinanceCategory, Budget, TreasurerComment, Split, ConversionNote),
 )

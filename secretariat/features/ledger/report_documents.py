@@ -16,8 +16,9 @@ from secretariat.features.ledger.report_tables import (
 )
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.formats.table_writer import Value, WorksheetData, write_workbook
+from secretariat.pdf.accessibility_tags import CHAPTER
 from secretariat.pdf.atomic_file_output import Target
-from secretariat.pdf.block_layout import Block, gap
+from secretariat.pdf.block_layout import Block, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, paginate_document, write_block_pages
@@ -33,7 +34,7 @@ _DENSITIES = ((9.5, 4.4, 1.2), (8.5, 3.8, 0.8), (8.0, 3.4, 0.45), (7.0, 3.0, 0.2
 def write_financial_report_pdf(
     target: Target, report: FinancialReport, letterhead: Letterhead, *, invariant: bool = False
 ) -> int:
-    """Write the report and return the page count, which exceeds one only beyond some fifty categories."""
+    """Write the report and return the page count. The tables fit on one page up to some fifty categories."""
     title, tables = format_report_title(report), build_printed_tables(report)
     notes = (format_report_dates(report), describe_basis(report))
     with create_pdf(target, title=title, author=letterhead.name, invariant=invariant) as pdf:
@@ -42,7 +43,16 @@ def write_financial_report_pdf(
             blocks = [heading, *_iter_blocks(tables, report.currency, *density)]
             if len(paginate_document(pdf, blocks)) == 1:
                 break
-        return write_block_pages(pdf, letterhead, title, blocks)
+        return write_block_pages(pdf, letterhead, title, [*blocks, *_iter_comment_blocks(report.comment)])
+
+
+def _iter_comment_blocks(comment: str) -> Iterator[Block]:
+    if not comment:
+        return
+    title = paragraph(_("Treasurer’s comment"), size=10.5, face=Face.SEMIBOLD, keeps_with_next=True, mark=CHAPTER)
+    yield Block((gap(6.0), *title))
+    for text in filter(str.strip, comment.splitlines()):
+        yield Block((gap(1.5, keeps_with_next=True), *paragraph(text, size=9.5, pitch=4.6)))
 
 
 def _iter_blocks(
@@ -74,6 +84,9 @@ def write_financial_report_workbook(target: Path, report: FinancialReport) -> No
             amounts = (cell.amount for cell in line.cells)
             rows.append([line.label, *(int(a) if a is not None and report.currency == "XPF" else a for a in amounts)])
     rows += [[], [format_report_dates(report)], [describe_basis(report)], [_("Currency"), report.currency]]
+    if report.comment:
+        rows += [[], [_("Treasurer’s comment")]]
+        rows.extend([text] for text in report.comment.splitlines())
     padded = [[*row, *[None] * (width - len(row))] for row in rows[1:]]
     headers = [str(cell or "") for cell in padded[0]]
     write_workbook(target, [WorksheetData(format_report_title(report), headers, padded[1:])])

@@ -50,6 +50,8 @@ def describe_basis(report: FinancialReport) -> str:
     else:
         rule = _("Income and expenses count as soon as they are owed, even if unpaid (accrual basis).")
     sentences = [rule]
+    if report.previous_basis is not report.basis and any(row.previous for row in report.categories):
+        sentences.append(_("The previous year was locked with the other method, and keeps its figures."))
     if report.opening_advance_dues or report.advance_dues or report.deferred:
         sentences.append(_("Dues for a later period count only when that period starts."))
     if report.opening_credits or report.credits:
@@ -165,8 +167,8 @@ def _build_cells(
 ) -> tuple[ReportCell, ...]:
     """Build the cells of this year and last year, which open ``chosen``, then plain cells for any further amounts."""
     current, previous = (
-        replace(chosen, first_on=period.first_on, last_on=period.last_on, basis=report.basis)
-        for period in (report.period, report.previous_period)
+        replace(chosen, first_on=period.first_on, last_on=period.last_on, basis=basis)
+        for period, basis in ((report.period, report.basis), (report.previous_period, report.previous_basis))
     )
     return ReportCell(amounts[0] or ZERO, current), ReportCell(amounts[1], previous), *map(ReportCell, amounts[2:])
 

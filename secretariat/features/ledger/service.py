@@ -40,6 +40,7 @@ from secretariat.features.ledger.commands import (
     SaveFinanceCategory,
     SaveReceivable,
     SaveTransaction,
+    SaveTreasurerComment,
     clean_cheque_number,
 )
 from secretariat.features.ledger.conversion_notes import load_conversion_notes
@@ -54,6 +55,7 @@ from secretariat.features.ledger.models import (
     ReceivableAdjustment,
     Split,
     Transaction,
+    TreasurerComment,
 )
 from secretariat.features.ledger.mutations import (
     add_account,
@@ -63,6 +65,7 @@ from secretariat.features.ledger.mutations import (
     reverse_payment,
 )
 from secretariat.features.ledger.queries.accounts import load_account_id_for, load_account_rows, load_category_rows
+from secretariat.features.ledger.queries.entries import load_accounting_basis
 from secretariat.features.ledger.queries.financial_report import load_book_years, load_financial_report
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
@@ -99,6 +102,7 @@ class LedgerService(BaseService):
     """Read and change the book; each public method is one action or one query."""
 
     accounts = query_method(load_account_rows)
+    basis = query_method(load_accounting_basis)
     categories = query_method(load_category_rows)
     transactions = query_method(load_transaction_rows)
     receivables = query_method(load_receivable_rows)
@@ -296,8 +300,17 @@ class LedgerService(BaseService):
             budget.amount = check_amount(amount, load_currency(unit.session))
             unit.add(budget)
 
+    def save_report_comment(self, command: SaveTreasurerComment) -> None:
+        """Save a year's comment, even if that year is locked. Raises ``StaleRecordError``."""
+        with self._store.write(N_("Comment on the financial report saved")) as unit:
+            comment = unit.session.scalar(select(TreasurerComment).filter_by(year=command.year))
+            check_value_unchanged(command.over, comment.text if comment else "")
+            comment = comment or TreasurerComment(year=command.year)
+            comment.text = command.text.strip()
+            unit.add(comment)
+
     def set_basis(self, basis: AccountingBasis) -> None:
-        """Choose when income and expenses count in the financial report, for all years."""
+        """Choose when income and expenses count in the financial report, for the years that are not locked."""
         is_cash = basis is AccountingBasis.CASH
         message = N_("The report counts only what is paid") if is_cash else N_("The report counts unpaid amounts too")
         with self._store.write(message) as unit:

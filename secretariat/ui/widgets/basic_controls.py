@@ -387,8 +387,12 @@ class IconTile(QFrame):
         super().__init__(parent)
         self.setProperty("tile", tone)
         self.setFixedSize(size, size)
-        picture = ThemedIcon(icon, badge_and_gauge_painting.get_tone_text_token(tone), 24 if size >= 48 else 18)
-        self.setLayout(row((picture, Qt.AlignmentFlag.AlignCenter)))
+        self._picture = ThemedIcon(icon, badge_and_gauge_painting.get_tone_text_token(tone), 24 if size >= 48 else 18)
+        self.setLayout(row((self._picture, Qt.AlignmentFlag.AlignCenter)))
+
+    def set_picture(self, icon: str, tone: str) -> None:
+        theme.set_prop(self, tile=tone)
+        self._picture.set_picture(icon, badge_and_gauge_painting.get_tone_text_token(tone))
 
 
 def shortcut_hint(text: str, key: str) -> str:

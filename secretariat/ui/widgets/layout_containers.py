@@ -316,7 +316,8 @@ class EmptyState(QWidget):
         self.set_actions(actions)
         self.suggestions = column(spacing=2)
         centred = Qt.AlignmentFlag.AlignHCenter
-        items: list[LayoutItem] = [(IconTile(icon, tone, 48), centred), 4, self.title, self.text]
+        self.tile = IconTile(icon, tone, 48)
+        items: list[LayoutItem] = [(self.tile, centred), 4, self.title, self.text]
         items += [self.suggestions, self.buttons]
         if has_help:
             self.help = button(_("Read the guide"), "link", icon="help", compact=True, on=lambda: request_help(self))

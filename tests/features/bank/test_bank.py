@@ -167,9 +167,9 @@ def test_the_fees_of_online_payments_are_lines_and_the_transfer_is_what_is_left(
 
 def test_one_balance_alone_does_not_say_that_nothing_is_missing(bank: Application) -> None:
     take(bank, "Solde au 27/04/2026;150,00;\n\nDate;Libellé;Montant\n02/04/2026;FRAIS;-2,00\n17/04/2026;VIR;50,00\n")
-    assert not bank.service(BankService).detail().accounts[0].has_two_balances
+    assert not bank.service(BankService).detail().accounts[0].reconciliation.has_two_balances
     take(bank, "Solde au 27/05/2026;148,00;\n\nDate;Libellé;Montant\n02/05/2026;FRAIS;-2,00\n")
-    assert bank.service(BankService).detail().accounts[0].has_two_balances
+    assert bank.service(BankService).detail().accounts[0].reconciliation.has_two_balances
 
 
 def test_days_that_no_file_told_are_named_with_the_money(bank: Application) -> None:

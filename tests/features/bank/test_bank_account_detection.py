@@ -111,4 +111,4 @@ def test_a_file_that_is_removed_takes_its_answers_along(bank: Application) -> No
 def test_the_balance_of_one_day_in_two_files_proves_nothing(bank: Application) -> None:
     for text in (KNOWN, KNOWN.replace("/04/", "/05/")):
         take(bank, f"Solde au 30/09/2026;150,00\n\n{text}", account_id=1 if text != KNOWN else None)
-    assert not bank.service(BankService).detail().accounts[0].has_two_balances
+    assert not bank.service(BankService).detail().accounts[0].reconciliation.has_two_balances

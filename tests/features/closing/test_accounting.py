@@ -408,7 +408,7 @@ def test_what_is_missing_is_told_until_it_is_seen_to(app: Application, clock: Fi
     members = prepare_with_dues(app)
     assert lacking(app) == {}, "without any money, nothing is missing"
     record(app, -50, CategoryKey.SUPPLIES, method=PaymentMethod.CASH)
-    assert lacking(app).keys() == {ClosingIssueKind.NO_OPENING}
+    assert lacking(app).keys() == {ClosingIssueKind.NO_OPENING, ClosingIssueKind.NEGATIVE_CASH}
     open_account(app, "Caisse", AccountKind.CASH, 20)
     waiting = cheque(app, members["Nacelle"], 1200)
     pay(app, None, 25, payer="SARL Untel", method=PaymentMethod.CASH)
@@ -440,7 +440,7 @@ def test_the_book_is_compared_with_the_balance_of_the_statement(app: Application
     accept_first_proposals(app, *service.unmatched_lines())
     assert find_bank_issues() == {}
     record(app, -70, CategoryKey.RENT, date(2027, 4, 1))
-    assert find_bank_issues() == {ClosingIssueKind.BANK_DIFFERENCE: (1, -70), ClosingIssueKind.UNSEEN: (1, -70)}
+    assert find_bank_issues() == {ClosingIssueKind.UNSEEN: (1, -70)}
 
 
 @on_a_file

@@ -330,7 +330,10 @@ def test_a_locked_year_keeps_its_basis_in_the_file(app: Application, clock: Fixe
     app.ledger.set_basis(AccountingBasis.ACCRUAL)
     lock(app, clock)
     before = app.closing.accounts(YEAR).entries
+    income = app.ledger.report(2027).income
     app.ledger.set_basis(AccountingBasis.CASH)
+    assert app.ledger.report(2027).income == income > 0
+    assert sum(row.previous for row in app.ledger.report(2028).categories) == income
     assert app.closing.accounts(YEAR).entries == before
     assert app.closing.accounts(NEXT_YEAR).basis is AccountingBasis.CASH
 

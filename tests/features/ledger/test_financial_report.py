@@ -17,6 +17,7 @@ from secretariat.core.errors import UserError
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.ledger.commands import SaveTreasurerComment
 from secretariat.features.ledger.models import Receivable, ReceivableAdjustment
 from secretariat.features.ledger.queries.entries import load_entries
 from secretariat.features.ledger.report_tables import build_printed_tables
@@ -25,6 +26,7 @@ from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules import AccountingBasis, AdjustmentKind, CategoryKey, CategoryKind
 from secretariat.formats.table_reader import read_table
 from tests.helpers.backdating import on_day
+from tests.helpers.club import create_club
 from tests.helpers.club_year import LATER_DAY, add_debt, enter_club_year, find_category, record, settle_debt
 from tests.helpers.proofreading import extract_pdf_text
 
@@ -217,3 +219,11 @@ def test_the_command_prints_the_report_and_writes_its_workbook(run, tmp_path: Pa
     assert printed["accounts"] == [{"name": "Banque", "opening": "100.00", "closing": "87.50"}]
     assert ("Banque", "100", "87,5") in [row.cells for row in read_table(workbook).rows]
     assert "Résultat (déficit)" in run(*finance, "report", "--year", day.year).out
+
+
+def test_a_comment_belongs_to_its_year_and_is_printed(app: Application, tmp_path: Path) -> None:
+    create_club(app)
+    app.ledger.save_report_comment(SaveTreasurerComment(year=2025, text="Bonne saison.\n\nLa mairie prête la salle.\n"))
+    assert app.ledger.report(2026).comment == ""
+    app.ledger.write_report_pdf(app.ledger.report(2025), tmp_path / "rapport.pdf")
+    assert "La mairie prête la salle." in extract_pdf_text(tmp_path / "rapport.pdf")

@@ -14,6 +14,7 @@ from typing import Any
 from secretariat.core.questions import answering
 from secretariat.core.routes import DuesRoute
 from secretariat.features.accounts_tab.ui.accountant_page import open_account_numbers_dialog
+from secretariat.features.accounts_tab.ui.financial_report_page import open_treasurer_comment_dialog
 from secretariat.features.charters.ui.forms import build_bulk_signature_form, build_withdrawal_form
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import ChangeEnrolment, RecordPayment
@@ -44,6 +45,7 @@ from secretariat.features.grants.ui.forms import (
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.ui import build_credit_note_form
+from secretariat.features.ledger.routes import FinancialReportRoute
 from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog
@@ -225,6 +227,10 @@ def _another_rapporteur(window: MainWindow) -> None:
     _with_values(open_rapporteurs, second_id=find_unrelated_people(window)[0])(window)
 
 
+def open_treasurer_comment(window: MainWindow) -> None:
+    _go_to(window, FinancialReportRoute()).comment_button.click()
+
+
 def open_account_numbers(window: MainWindow) -> None:
     _go_to(window, AccountingRoute()).build_more_menu().actions()[1].trigger()
 
@@ -265,6 +271,7 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (build_bounce_form, _make_credit_opener("bounce")),
         (build_assign_payment_form, _make_credit_opener("assign")),
         (build_cancel_payment_form, _make_credit_opener("cancel")),
+        (open_treasurer_comment_dialog, _with_values(open_treasurer_comment, text="Bonne saison.")),
         (open_account_numbers_dialog, _with_values(open_account_numbers, **{"411000": "411100"})),
         (open_grant_step_form, make_grant_step_opener("decision")),
         (open_grant_step_form, make_grant_step_opener("convention")),

@@ -9,6 +9,8 @@ down_revision = "0042"
 
 def upgrade() -> None:
     _keep_locked_openings()
+    _add_event_costs_category()
+    _add_report_comments()
     _add_invoice_items()
 
 
@@ -43,4 +45,23 @@ def _keep_locked_openings() -> None:
     op.execute(
         "UPDATE bank_account SET shows_opening_early = TRUE"
         " WHERE opened_on IS NOT NULL AND EXISTS (SELECT 1 FROM books_lock WHERE unlocked_on IS NULL)"
+    )
+
+
+def _add_event_costs_category() -> None:
+    op.execute(
+        'INSERT INTO finance_category (version, name, "key", kind, ledger_number, is_hidden)'
+        " VALUES (1, '', 'event_costs', 'expense', '604000', FALSE)"
+    )
+
+
+def _add_report_comments() -> None:
+    op.create_table(
+        "treasurer_comment",
+        sa.Column("id", sa.BigInteger().with_variant(sa.Integer(), "sqlite"), primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("year", sa.Integer(), nullable=False),
+        sa.Column("text", sa.Text(), nullable=False),
+        sa.UniqueConstraint("year", name="uq_treasurer_comment_year"),
+        sqlite_autoincrement=True,
     )

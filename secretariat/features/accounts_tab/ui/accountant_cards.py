@@ -56,9 +56,10 @@ def _get_remedy(lack: ClosingIssueKind) -> tuple[str, str, Route]:
         ClosingIssueKind.STATEMENT: ("bank", pgettext("books", "Import"), BankLinesRoute()),
         ClosingIssueKind.DISAGREEING: ("alert", _("Resolve"), BankLinesRoute()),
         ClosingIssueKind.LINES: ("link", _("Reconcile"), BankLinesRoute()),
-        ClosingIssueKind.BANK_DIFFERENCE: ("alert", see, TransactionsRoute()),
-        ClosingIssueKind.UNSEEN: ("alert", see, TransactionsRoute()),
+        ClosingIssueKind.BANK_DIFFERENCE: ("alert", see, BankLinesRoute()),
+        ClosingIssueKind.UNSEEN: ("alert", see, BankLinesRoute()),
         ClosingIssueKind.NEGATIVE_CASH: ("alert", see, TransactionsRoute()),
+        ClosingIssueKind.NEGATIVE_ONLINE: ("alert", see, TransactionsRoute()),
         ClosingIssueKind.CHEQUES: ("cheque", _("Deposit"), NewDepositSlipRoute()),
         ClosingIssueKind.KEPT: ("clock", see, NewPaymentRoute()),
         ClosingIssueKind.CREDITS: ("euro", see, PaymentsRoute()),
@@ -101,16 +102,26 @@ class ClosingIssuesCard(CardPanel):
             if gaps
             else _("According to what is recorded in the program.")
         )
+        self._show_issues(gaps, accounts.association.currency)
+
+    def show_warnings(self, warnings: tuple[ClosingIssue, ...], currency: str) -> None:
+        """Show the issues that may make the financial report wrong, or hide the card if there is none."""
+        self.title.setText(_("To check before printing"))
+        self.note.hide()
+        self._show_issues(warnings, currency)
+        set_shown(self, bool(warnings))
+
+    def _show_issues(self, gaps: tuple[ClosingIssue, ...], currency: str) -> None:
         if self._displayed_state != gaps:  # rebuild only on change, to keep the focus
             self._displayed_state = gaps
             clear_layout(self._lines)
             for gap in gaps:
-                self._lines.addWidget(self._build_issue_row(gap, accounts))
+                self._lines.addWidget(self._build_issue_row(gap, currency))
             show_added_widgets(self._lines)
 
-    def _build_issue_row(self, gap: ClosingIssue, accounts: PeriodAccounts) -> QWidget:
+    def _build_issue_row(self, gap: ClosingIssue, currency: str) -> QWidget:
         icon, verb, target = _get_remedy(gap.lack)
-        title, detail = format_closing_issue(gap, accounts.association.currency)
+        title, detail = format_closing_issue(gap, currency)
         text_column = column(_build_wrapped_label(title, "medium"), _build_wrapped_label(detail, "small"), spacing=0)
         row_layout = row(IconTile(icon, "bad" if icon == "bank" else "warn", 32), (text_column, 1), spacing=10)
         remedy = button(verb, compact=True, on=partial(self.remedy_requested.emit, target))

@@ -9,7 +9,7 @@ from itertools import pairwise
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QGridLayout, QLabel, QPushButton, QWidget
+from PySide6.QtWidgets import QGridLayout, QLabel, QPlainTextEdit, QPushButton, QWidget
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
@@ -20,6 +20,8 @@ from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.accounts_tab.report_service import FinancialReportDetail, FinancialReportService
 from secretariat.features.accounts_tab.transaction_routes import ReceivablesRoute
+from secretariat.features.accounts_tab.ui.accountant_cards import ClosingIssuesCard
+from secretariat.features.ledger.commands import SaveTreasurerComment
 from secretariat.features.ledger.report_tables import (
     ReportCell,
     ReportTable,
@@ -32,11 +34,11 @@ from secretariat.features.ledger.report_tables import (
 from secretariat.features.ledger.routes import FinancialReportRoute, TransactionsRoute
 from secretariat.features.ledger.rows import ReceivableFilter
 from secretariat.features.ledger.rows.financial_report import FinancialReport
-from secretariat.features.ledger.rules import AccountingBasis
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.icons import set_icon
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
@@ -57,6 +59,7 @@ from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _AMOUNT_WIDTH, _SIDE_BY_SIDE_WIDTH = 118, 1200
 CellPosition = tuple[int, int, int]  # table, line, column
@@ -207,6 +210,23 @@ def _pad(text: QLabel) -> QLabel:
     return text
 
 
+def open_treasurer_comment_dialog(page: Page, report: FinancialReport) -> None:
+    """Open the dialog that edits the text printed under a year's tables."""
+    text = QPlainTextEdit()
+    text.setFixedHeight(200)
+    form = FormWidget()
+    form.add("text", _("Treasurer’s comment"), text, help=_("It is printed under the tables."))
+    FormDialog(
+        page,
+        form,
+        title=format_report_title(report),
+        verb=_("Save"),
+        make=lambda values: SaveTreasurerComment(year=report.year, text=values["text"], over=report.comment),
+        send=page.context.opened.ledger.save_report_comment,
+        draft_name=f"treasurer_comment:{report.year}",
+    ).begin({"text": report.comment})
+
+
 class FinancialReportPage(Page):
     """Show a year's income, expenses and balances. Each figure opens its transactions."""
 
@@ -221,21 +241,25 @@ class FinancialReportPage(Page):
         self.years = with_accessible_name(ComboField(), _("Year"))
         self.years.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.dates, self.basis_text = ElidedLabel("", "small"), label("", "small", wrap=True)
-        self.basis_button = button("", "link", on=self.switch_basis, compact=True)
+        self.warnings = ClosingIssuesCard()
+        self.comment = label("", wrap=True)
+        self.comment_button = button("", "link", icon="edit", on=self.edit_comment, compact=True)
         self.attach_button = button("", "primary", icon="link", on=self.attach_to_assembly)
         self.all_button = button(_("Show all categories"), "link", on=self.show_all_categories, compact=True)
         self.results, self.balances = ReportTablesCard(context), ReportTablesCard(context)
         self.results.add(row(self.all_button, None), None)
-        self.balances.add(12, self.basis_text, row(self.basis_button, None), None)
+        self.balances.add(12, self.basis_text, 12, self.comment, row(self.comment_button, None), None)
         head = Panel("surface", margins=(20, 12, 16, 12))
         excel = button("Excel", icon="table", on=self.export_rows, tip=_("Export to Excel"))
         pdf = button("PDF", icon="file", on=self.print_rows)
         title = label(_("Financial report"), "title")
         head.add(row(title, self.years, (self.dates, 1), pdf, excel, self.attach_button, spacing=10))
         self._cards = row((self.results, 3), (self.balances, 2), spacing=16)
-        scroller = ScrollColumn(wrap_layout(column(self._cards, None, margins=(20, 16))))
+        scroller = ScrollColumn(wrap_layout(column(self.warnings, self._cards, None, spacing=16, margins=(20, 16))))
         self.setLayout(column(head, divider_line(), (scroller, 1), spacing=0))
         self.attach_button.hide()
+        self.warnings.hide()
+        self.warnings.remedy_requested.connect(self._open_remedy)
         self.years.activated.connect(self._on_year_chosen)
         self.show_year(None)
 
@@ -278,8 +302,10 @@ class FinancialReportPage(Page):
         self.years.set_value(report.year)
         self.dates.setText(format_report_dates(report))
         self.basis_text.setText(describe_basis(report))
-        is_cash = report.basis is AccountingBasis.CASH
-        self.basis_button.setText(_("Count unpaid amounts too") if is_cash else _("Count only what is paid"))
+        self.warnings.show_warnings(detail.warnings, report.currency)
+        self.comment.setText(report.comment)
+        self.comment.setVisible(bool(report.comment))
+        self.comment_button.setText(_("Edit the comment") if report.comment else _("Add a comment"))
         self.results.show_tables(build_result_tables(report, self._shown_ids), report.currency)
         self.balances.show_tables(build_balance_tables(report), report.currency)
         self.all_button.setVisible(
@@ -304,11 +330,12 @@ class FinancialReportPage(Page):
             self._show(self.detail)
 
     @needs(Permission.MONEY)
-    def switch_basis(self) -> None:
+    def edit_comment(self) -> None:
         if self.detail is not None:
-            is_cash, service = self.detail.report.basis is AccountingBasis.CASH, self.context.opened.ledger
-            basis = AccountingBasis.ACCRUAL if is_cash else AccountingBasis.CASH
-            act(self.context, lambda _progress: service.set_basis(basis), owner=self)
+            open_treasurer_comment_dialog(self, self.detail.report)
+
+    def _open_remedy(self, route: Route) -> None:
+        self.context.go_to(route)
 
     @needs(Permission.COMMON)
     def attach_to_assembly(self) -> None:

@@ -1,4 +1,4 @@
-"""Find the statements that a period lacks."""
+"""Find the statements that a period lacks, and what its reconciliation leaves unexplained."""
 
 from __future__ import annotations
 
@@ -9,8 +9,11 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.features.bank import queries as bank
+from secretariat.features.bank.queries.reconciliation import load_reconciliations
 from secretariat.features.bank.rules import FindingKind
-from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind, PeriodAccounts
+from secretariat.features.closing.queries.closing_checks import build_balance_issue, summarise_amounts
+from secretariat.features.closing.queries.period_lists import list_period_bank_lines
+from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind
 from secretariat.features.ledger.models import Account, Transaction
 from secretariat.features.ledger.rules import AccountKind
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
@@ -76,7 +79,24 @@ def _check_has_statement(session: Session, span: AccountingPeriod) -> Iterator[C
             yield ClosingIssue(lack=ClosingIssueKind.NO_STATEMENT)
 
 
-def find_bank_issues(session: Session, accounts: PeriodAccounts) -> list[ClosingIssue]:
-    """Return the missing and the contradictory statements of a period."""
-    span = accounts.span
-    return [*_check_has_statement(session, span), *_find_statement_issues(session, span, accounts.today)]
+def _iter_reconciliation_issues(session: Session, span: AccountingPeriod) -> Iterator[ClosingIssue]:
+    waiting = [line for line in list_period_bank_lines(session, span) if line.is_waiting]
+    yield from summarise_amounts(ClosingIssueKind.LINES, [line.amount for line in waiting])
+    for reconciliation in load_reconciliations(session, span.last_on).values():
+        overdue = [item.amount for item in reconciliation.overdue if span.contains(item.booked_on)]
+        yield from summarise_amounts(ClosingIssueKind.UNSEEN, overdue)
+        on = reconciliation.on
+        is_under_way = any(line.account == reconciliation.account and line.on <= on for line in waiting)
+        if reconciliation.difference and span.contains(on) and not is_under_way:
+            yield build_balance_issue(
+                ClosingIssueKind.BANK_DIFFERENCE, reconciliation.account, on, reconciliation.difference
+            )
+
+
+def find_bank_issues(session: Session, span: AccountingPeriod, today: date) -> list[ClosingIssue]:
+    """Return the warnings of the bank page that concern a period."""
+    return [
+        *_check_has_statement(session, span),
+        *_find_statement_issues(session, span, today),
+        *_iter_reconciliation_issues(session, span),
+    ]

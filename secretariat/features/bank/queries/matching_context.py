@@ -54,7 +54,11 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.queries.accounts import load_category_rows, load_default_account_id
+from secretariat.features.ledger.queries.accounts import (
+    load_account_balances,
+    load_category_rows,
+    load_default_account_id,
+)
 from secretariat.features.ledger.queries.allocations import load_credits, original_payment_id, select_splits
 from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
@@ -143,6 +147,7 @@ def load_matching_context(session: Session, since: date, today: date | None = No
         deposit_slips=[UnmatchedDeposit(*row) for row in session.execute(slips.order_by(DepositSlip.id))],
         lessons=list(_iter_past_matches(session, since - _HISTORY_PERIOD, categories, accounts)),
         online=load_online_daily_totals(session),
+        online_balances=_load_online_balances(session, accounts),
         uncalled=list(_iter_uncalled_dues(session, today)) if today else (),
         credits=list(_iter_credits(session, early)),
         kept=[
@@ -176,6 +181,12 @@ def load_online_daily_totals(session: Session) -> list[tuple[date, Decimal]]:
     return [
         (day, total) for day, total in session.execute(days.group_by(BankLine.booked_on).order_by(BankLine.booked_on))
     ]
+
+
+def _load_online_balances(session: Session, accounts: Mapping[int, Counterpart]) -> dict[int, Decimal]:
+    online_ids = [id_ for id_, account in accounts.items() if account.account_kind is AccountKind.ONLINE]
+    balances = load_account_balances(session) if online_ids else {}
+    return {id_: balances[id_] for id_ in online_ids}
 
 
 def _iter_members(session: Session, since: date) -> Iterator[MatchableMember]:

@@ -22,6 +22,7 @@ from secretariat.features.bank.queries.matching_context import (
     load_online_daily_totals,
     select_bank_movements,
 )
+from secretariat.features.bank.queries.reconciliation import load_reconciliations
 from secretariat.features.bank.rows import (
     BankAccountDetail,
     BankOverview,
@@ -229,6 +230,7 @@ def load_bank_detail(session: Session, today: date) -> BankOverview:
     counted = select(BankLine.account_id, func.count()).where(build_unmatched_filter()).group_by(BankLine.account_id)
     counts, details = dict(session.execute(counted).all()), []
     ignored = BankLine.id.in_(select(BankMatch.line_id).where(BankMatch.transaction_id.is_(None)).correlate(None))
+    reconciliations = load_reconciliations(session)
     for account in load_bank_accounts(session):
         in_account = BankLine.account_id == account.id
         recent = (
@@ -239,12 +241,6 @@ def load_bank_detail(session: Session, today: date) -> BankOverview:
             .limit(_MAX_MATCHED_LINES)
         )
         account_statements = load_bank_statements(session, account.id)
-        closed = {
-            statement.closing_on or statement.last_on
-            for statement in account_statements
-            if statement.closing is not None
-        }
-        balances = len(closed) + any(statement.opening is not None for statement in account_statements)
         last = max(account_statements, key=lambda statement: (statement.last_on, statement.id), default=None)
         details.append(
             BankAccountDetail(
@@ -253,7 +249,7 @@ def load_bank_detail(session: Session, today: date) -> BankOverview:
                 statement=last,
                 statements=account_statements,
                 waiting_count=counts.get(account.id, 0),
-                has_two_balances=balances > 1,
+                reconciliation=reconciliations.get(account.id),
                 unmatched=tuple(row for row in rows if row.account_id == account.id),
                 matched=load_matched_lines(session, in_account, ignored | BankLine.id.in_(recent.correlate(None))),
                 findings=tuple(finding for finding in findings if finding.account.id == account.id),

@@ -44,7 +44,8 @@ _EXPENSE_HINTS = (
     (CategoryKey.INSURANCE, re.compile(r"assurances?")),
     (CategoryKey.SOCIAL_CHARGES, re.compile(r"urssaf")),
 )
-_CARD_FEE = re.compile(r"\bcotis\w* carte\b")
+_ACCOUNT_FEE = re.compile(r"\bcotis\w* (?:mensuelle )?(?:carte|compte|offre|forfait)\b|\btenue (?:de )?compte\b")
+_DUES_YEAR = re.compile(r"\b(?:cotis\w*|adhesions?|saison)\W+(?:annuelle\W+)?(20\d\d)\b(\W(?:20)?\d\d\b)?")
 _PURPOSE = re.compile(r"\W*(?:cotis|adhesion|(?:cot|motif|ref|20\d\d)\b)")
 _DUES = re.compile(r"\b(?:cot\b|coti|adh)")
 _CAMPAIGN_TYPE = re.compile(r"\(type : (.+?)(?: \+ don(?: (\d+,\d\d))?)?\)$")
@@ -166,7 +167,7 @@ class ParsedBankLine:
 
     def find_hint(self, name_indexes: Container[int] = ()) -> tuple[CategoryKey, str] | None:
         """Return the category that a word of the line suggests, with that word; words of names are skipped."""
-        if self.line.amount < 0 and (match := _CARD_FEE.search(self.folded)):
+        if self.line.amount < 0 and (match := _ACCOUNT_FEE.search(self.folded)):
             return CategoryKey.BANK_FEES, match[0]
         words = [word for index, word in enumerate(self.words) if index not in name_indexes]
         hints = _INCOME_HINTS if self.line.amount > 0 else () if "note de frais" in self.folded else _EXPENSE_HINTS
@@ -189,6 +190,19 @@ class ParsedBankLine:
     def excludes_dues(self) -> bool:
         """Return whether the line names another purpose, and neither dues nor a reference."""
         return self.has_other_purpose and not (self.references or _DUES.search(self.folded))
+
+    @property
+    def dues_year(self) -> int | None:
+        """Return the year, or the first year of the season, that follows a word such as « cotisation »."""
+        match = _DUES_YEAR.search(self.folded)
+        return int(match[1]) if match else None
+
+    def names_other_season(self, year: int, label: str) -> bool:
+        """Return whether the payer names another season than this one; « 2027 » alone may mean 2026-2027."""
+        match = _DUES_YEAR.search(self.folded)
+        if match is None or str(year) in self.words:
+            return False
+        return bool(match[2]) or match[1] not in label
 
     def mentions(self, payer: str) -> bool:
         """Return whether the line contains all the distinctive words of a payer's name."""

@@ -180,7 +180,33 @@ class DuesMatcher:
                 is_meant = not (candidate.quoted or is_typed) and _is_year_compatible(parsed, renewal.year)
                 yield proposal._replace(score=proposal.score + (1 if is_meant else -1), proof=None)
         if debts or all(renewal.starts_on > line.booked_on for renewal in renewals):
-            yield from self._propose_single_member(parsed, candidate)
+            if debts and not candidate.quoted and all(parsed.names_other_season(due.year, due.label) for due in debts):
+                yield from self._propose_for_other_year(parsed, candidate, renewals)
+            else:
+                yield from self._propose_single_member(parsed, candidate)
+
+    def _propose_for_other_year(
+        self, parsed: ParsedBankLine, candidate: MemberCandidate, renewals: Sequence[UncalledDue]
+    ) -> Iterator[BankMatchProposal]:
+        """Propose to keep the money for the later year that the payer names, and only then to pay his arrears.
+
+        A debtor chooses which debt he pays (Code civil, article 1342-10).
+        """
+        year = parsed.dues_year or 0
+        party_id = candidate.party_id
+        is_later = all(due.year < year for due in self._open[party_id].values())
+        can_enrol = any(
+            due.amount == parsed.line.amount and not parsed.names_other_season(due.year, due.label) for due in renewals
+        )
+        if is_later and candidate.is_payer and not can_enrol:
+            name = self._members[party_id].name
+            share = BankLineShare(MatchKind.PAYMENT, parsed.line.amount, party_id, name=name, is_credit=True)
+            clue = Clue(ClueTopic.TEXT, "for", N_("the payer names the dues of {year}"), {"year": str(year)})
+            yield BankMatchProposal((share,), candidate.score - 2, (*candidate.clues, clue))
+        clue = Clue(ClueTopic.TEXT, "against", N_("the payer names another year: {year}"), {"year": str(year)})
+        for proposal in self._propose_single_member(parsed, candidate):
+            score = proposal.score - _EXCESS_PENALTY if is_later and candidate.is_payer else proposal.score
+            yield proposal._replace(score=score, clues=(*proposal.clues[:3], clue), proof=None)
 
     def _build_enrolment_share(self, due: UncalledDue, amount: Decimal) -> BankLineShare:
         return BankLineShare(
@@ -520,6 +546,8 @@ class ReceivableMatcher:
             elif candidate.is_identified and stated is owed.category is CategoryKey.EVENTS:
                 proof = MatchProof.TICKET
             if owed.left == amount:
+                if amount < 0 and not candidate.quoted:
+                    change = max(change, -1)  # a creditor's name and exact amount say more than a word like « frais »
                 yield self._build([owed], candidate.score + change, clues)._replace(proof=proof)
             elif abs(amount) < abs(owed.left):
                 penalty = _EXCESS_PENALTY if is_meant else _PARTIAL_PENALTY
@@ -568,24 +596,45 @@ class TypedMatcher:
     A nearby one outranks any habit or keyword, which would record the money twice.
     """
 
-    def __init__(self, context: MatchingContext) -> None:
+    def __init__(self, context: MatchingContext, lines: Sequence[BankMovement]) -> None:
         self._by_amount: defaultdict[Decimal, list[TypedTransaction]] = defaultdict(list)
         for typed in context.typed:
             self._by_amount[typed.amount].append(typed)
+        self._nearest = {line.id: self._find_nearest(line) for line in lines}
+        self._best_lines = self._pair_with_lines(lines)
+
+    def _find_nearest(self, line: BankMovement) -> list[TypedTransaction]:
+        same = [
+            typed
+            for typed in self._by_amount.get(line.amount, ())
+            if typed.account_id == line.account_id or (typed.is_movable and not line.is_online)
+        ]
+        return sorted(same, key=lambda typed: abs(typed.booked_on - line.booked_on))[:_MAX_SAME_AMOUNT]
+
+    def _pair_with_lines(self, lines: Sequence[BankMovement]) -> dict[TypedTransaction, BankMovement]:
+        """Give each transaction the line that fits it best, using each line once."""
+        pairs = [(typed, line) for line in lines for typed in self._nearest[line.id]]
+        best_lines: dict[TypedTransaction, BankMovement] = {}
+        used_ids = set()
+        for typed, line in sorted(pairs, key=lambda pair: _measure_distance(*pair)):
+            if typed not in best_lines and line.id not in used_ids:
+                best_lines[typed] = line
+                used_ids.add(line.id)
+        return best_lines
 
     def propose(self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> Iterator[BankMatchProposal]:
         """Yield the transactions of the line's amount; certain only by name, date and account."""
         line, payer_ids = parsed.line, {candidate.party_id for candidate in candidates if candidate.is_payer}
-        same = sorted(self._by_amount.get(line.amount, ()), key=lambda typed: abs(typed.booked_on - line.booked_on))
-        same = [
-            typed for typed in same if typed.account_id == line.account_id or (typed.is_movable and not line.is_online)
-        ]
-        for rank, typed in enumerate(same[:_MAX_SAME_AMOUNT]):
+        for rank, typed in enumerate(self._nearest[line.id]):
             if (days := abs(line.booked_on - typed.booked_on).days) > MAX_GAP_DAYS:
                 return
             is_near, is_here = days <= USUAL_GAP_DAYS, typed.account_id == line.account_id
             names = [name for name in (typed.payer, typed.name) if parsed.mentions(name)][:1]
-            if (payer_ids and not names and typed.party_id not in payer_ids) or days > _CASHING_DAYS:
+            best_line = self._best_lines.get(typed, line)
+            has_better_line = best_line != line and _measure_distance(typed, best_line) < _measure_distance(typed, line)
+            if has_better_line and not is_near:
+                continue
+            if has_better_line or (payer_ids and not names and typed.party_id not in payer_ids) or days > _CASHING_DAYS:
                 score = _UNLIKELY_TYPED_SCORE
             elif is_near and is_here:
                 score = _NAMED_TYPED_SCORE if names else _NEAR_TYPED_SCORE
@@ -599,5 +648,16 @@ class TypedMatcher:
             )
             moved = Clue(ClueTopic.TEXT, "open", N_("entered in another account: it will move to this one"))
             clues = (*map(build_name_clue, names), dated, *(() if is_here else (moved,)))
+            if has_better_line:
+                message = N_("the line of {day} fits this transaction better")
+                clues = (*clues, Clue(ClueTopic.DATE, "against", message, {"day": best_line.booked_on}))
             proof = MatchProof.TYPED if score == _NAMED_TYPED_SCORE else None
             yield BankMatchProposal((build_typed_share(typed),), score - rank, clues, proof)
+
+
+def _measure_distance(typed: TypedTransaction, line: BankMovement) -> tuple[bool, bool, int]:
+    """Return a sort key that puts first the lines that name a transaction, then those of its account, by date."""
+    parsed = ParsedBankLine(line)
+    days = abs(line.booked_on - typed.booked_on).days
+    is_named = days <= _CASHING_DAYS and (parsed.mentions(typed.payer) or parsed.mentions(typed.name))
+    return not is_named, typed.account_id != line.account_id, days

@@ -85,15 +85,16 @@ def propose_matches(
 
     No two lines get a certain match with the same receivable or transaction.
     """
-    matcher = _Matcher(context)
-    return {line.id: matcher.rank_proposals(line) for line in sorted(lines, key=attrgetter("booked_on", "id"))}
+    in_order = sorted(lines, key=attrgetter("booked_on", "id"))
+    matcher = _Matcher(context, in_order)
+    return {line.id: matcher.rank_proposals(line) for line in in_order}
 
 
 def propose_member_matches(
     line: BankMovement, party_id: int, context: MatchingContext
 ) -> tuple[BankMatchProposal, ...]:
     """Return the match proposals for a bank line that the user attributed to a member."""
-    return _Matcher(context).rank_member_proposals(line, party_id)
+    return _Matcher(context, [line]).rank_member_proposals(line, party_id)
 
 
 class PayoutFinder:
@@ -116,10 +117,11 @@ class PayoutFinder:
 class _Matcher:
     """Rank the proposals of bank lines, which must be submitted in date order."""
 
-    def __init__(self, context: MatchingContext) -> None:
+    def __init__(self, context: MatchingContext, lines: Sequence[BankMovement]) -> None:
         self._payers, self._open_on = PayerIndex(context), context.open_on
         self._owing = DuesMatcher(context, self._payers)
         self._credits = CreditRefundMatcher(context)
+        self._online_balances = context.online_balances
         self._payouts = PayoutFinder(context.online)
         self._deposit_slips: defaultdict[Decimal, list[UnmatchedDeposit]] = defaultdict(list)
         self._awaited: defaultdict[Decimal, list[MatchablePayment]] = defaultdict(list)
@@ -127,7 +129,8 @@ class _Matcher:
         self._paid: defaultdict[tuple[object, Decimal], list[MatchablePayment]] = defaultdict(
             list
         )  # by member, and by cheque
-        self._receivables, self._typed = ReceivableMatcher(context, self._payers), TypedMatcher(context)
+        self._receivables = ReceivableMatcher(context, self._payers)
+        self._typed = TypedMatcher(context, lines)
         self._categories, self._accounts, self._slips = context.categories, context.accounts, context.deposit_slips
         self._purposes = {payment.id: payment.purposes for payment in context.payments}
         self._ticket_refunds = {(typed.ticket, typed.amount): typed for typed in context.typed if typed.ticket}
@@ -155,7 +158,7 @@ class _Matcher:
             if payment.is_cheque:
                 self._cheques[payment.amount].append(payment)
         for past_match in context.lessons:
-            if past_match.counterpart is not None:
+            if past_match.counterpart is not None and past_match.counterpart.accepts(past_match.line.amount):
                 self._habits[ParsedBankLine(past_match.line).key, past_match.line.amount > 0].append(past_match)
 
     def rank_proposals(self, line: BankMovement) -> tuple[BankMatchProposal, ...]:
@@ -444,7 +447,8 @@ class _Matcher:
         if line.amount > 0 and PAYOUT_PATTERN.search(parsed.folded):
             online = [account for account in others if account.account_kind is AccountKind.ONLINE]
             named = [account for account in online if parsed.mentions(account.name)]
-            share = build_category_share(line.amount, (named or online or [_HELLOASSO])[0])
+            source = (named or online or [_HELLOASSO])[0]
+            share = build_category_share(line.amount, source)
             if days := self._payouts.find_period(line):
                 message, values = (
                     N_("total of the payments from {first} to {last}"),
@@ -453,6 +457,9 @@ class _Matcher:
                 yield BankMatchProposal(
                     (share,), CERTAIN_SCORE, (Clue(ClueTopic.AMOUNT, "for", message, values),), MatchProof.PAYOUT
                 )
+            elif (held := self._online_balances.get(source.account_id or 0, Decimal(0))) >= line.amount:
+                clue = Clue(ClueTopic.AMOUNT, "for", N_("that account holds {amount}"), {"amount": held})
+                yield BankMatchProposal((share,), _GOOD_SCORE, (clue,))
             else:
                 clue = Clue(ClueTopic.AMOUNT, "against", N_("import the HelloAsso payments that make up this payout"))
                 yield BankMatchProposal((share,), CERTAIN_SCORE if parsed.hint else _HINT_SCORE, (clue,))

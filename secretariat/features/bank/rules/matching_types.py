@@ -43,6 +43,15 @@ class Counterpart(NamedTuple):
     account_id: int | None = None
     account_kind: AccountKind | None = None
 
+    def accepts(self, amount: Decimal) -> bool:
+        """Return whether it may be offered for an amount: money going out is never an income."""
+        return amount > 0 or not self.is_income
+
+
+def choose_category_key(key: CategoryKey, amount: Decimal) -> CategoryKey:
+    """Return the category that a shortcut means for an amount: events have one on each side."""
+    return CategoryKey.EVENT_COSTS if key is CategoryKey.EVENTS and amount < 0 else key
+
 
 class BankMovement(NamedTuple):
     """Describe a bank line, or a HelloAsso line if ``is_online``; incoming amounts are positive."""
@@ -218,6 +227,7 @@ class MatchingContext:
     accounts: Sequence[Counterpart] = ()
     lessons: Sequence[PastMatch] = ()
     online: Sequence[tuple[date, Decimal]] = ()
+    online_balances: Mapping[int, Decimal] = field(default_factory=dict)  # in the ledger, by account id
     open_on: date = date.min
 
 

@@ -6,8 +6,8 @@ from collections.abc import Callable, Sequence
 from decimal import Decimal
 from functools import partial
 
-from PySide6.QtCore import QRectF, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPen
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent, QMouseEvent
 from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
 from secretariat.core.errors import UserError
@@ -23,6 +23,7 @@ from secretariat.features.bank.rules.matching_types import (
     MatchKind,
     attribute_to_payer,
     build_category_share,
+    choose_category_key,
     needs_explicit_choice,
 )
 from secretariat.features.bank.service import BankService
@@ -67,27 +68,6 @@ from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
 _VERDICT_ICONS = {"for": ("check", "ok_fill"), "open": ("minus", "warn_fill"), "against": ("x", "text2")}
-_RING_SIZE = 48
-
-
-class _ScoreRing(QWidget):
-    """Draw a score out of 100 as a ring; the adjacent pill gives the same information as text."""
-
-    def __init__(self, score: int, tone: str) -> None:
-        super().__init__()
-        self._score, self._tone = score, tone
-        self.setFixedSize(_RING_SIZE, _RING_SIZE)
-
-    def paintEvent(self, event: QPaintEvent) -> None:
-        current_theme, painter, box = theme.current(), QPainter(self), QRectF(self.rect()).adjusted(3, 3, -3, -3)
-        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        for token, percent in (("border", 100), (f"{self._tone}_fill", self._score)):
-            painter.setPen(QPen(current_theme.color(token), 4, Qt.PenStyle.SolidLine, Qt.PenCapStyle.RoundCap))
-            painter.drawArc(box, 90 * 16, -percent * 360 * 16 // 100)
-        painter.setPen(current_theme.color("text"))
-        painter.setFont(current_theme.font("body", 600))
-        painter.drawText(box, Qt.AlignmentFlag.AlignCenter, str(self._score))
-        painter.end()
 
 
 def build_share_row(share: BankLineShare, currency: str) -> QWidget:
@@ -140,7 +120,7 @@ class ProposalCard(CardPanel):
         body.addLayout(row((clues, 1), *([] if buttons is None else [(buttons, Qt.AlignmentFlag.AlignBottom)])))
         if buttons is None:
             self.setCursor(Qt.CursorShape.PointingHandCursor)
-        self.add(row((_ScoreRing(proposal.score, state[1]), Qt.AlignmentFlag.AlignTop), (body, 1), spacing=16))
+        self.add(body)
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         self.chosen.emit()
@@ -161,7 +141,9 @@ def _format_title(shares: Sequence[BankLineShare]) -> str:
 
 def _list_counterparts(choices: MatchChoices, line: ReconciliationLineRow) -> list[tuple[Counterpart, str]]:
     """List a line's categories, those of its own side first, and the other accounts, each with its label."""
-    offered = (item for item in choices.counterparts if item.account_id != line.account_id)
+    offered = (
+        item for item in choices.counterparts if item.account_id != line.account_id and item.accepts(line.line.amount)
+    )
     ranks = {line.line.amount > 0: 0, None: 1}
     return [
         (item, format_share_labels(build_category_share(line.line.amount, item))[0])
@@ -570,8 +552,8 @@ class LineMatchPane(Panel):
             message = _("This line has no sure match. Choose a suggestion, a member or a category.")
             if proposals and proposals[0].lacks_payments:
                 message = _(
-                    "Import the HelloAsso payments first (Ctrl+I), or those dues will stay unpaid. To continue "
-                    "without them, press 1."
+                    "The HelloAsso account holds less than this payout. Import your HelloAsso list, or choose the "
+                    "transfer below if you typed these payments or will import them later."
                 )
             cards.insert(0, ResultStrip("warn", message))
         self._set_cards(*cards)
@@ -638,9 +620,11 @@ class LineMatchPane(Panel):
 
     def _find_quick_category(self, key: CategoryKey) -> Counterpart | None:
         """Return the category of a button, unless it is hidden or the line spends what can only be received."""
-        if self.row is None or (self.row.line.amount < 0 and key in (CategoryKey.GRANTS, CategoryKey.GIFTS)):
+        if self.row is None:
             return None
-        return next((item for item in self._choices.counterparts if item.key is key), None)
+        amount = self.row.line.amount
+        key = choose_category_key(key, amount)
+        return next((item for item in self._choices.counterparts if item.key is key and item.accepts(amount)), None)
 
     def _categorise(self, key: CategoryKey) -> None:
         """Put the line in a category, but first ask which place or grant it pays if some are awaited."""

@@ -50,6 +50,8 @@ from secretariat.features.bank.ui.statement_and_balance_pane import (
 )
 from secretariat.features.bank.ui.statement_line_columns import CERTAIN_ID, BankListEntry, build_bank_list_entries
 from secretariat.features.closing.routes import AccountingRoute
+from secretariat.features.ledger.routes import TransactionsRoute
+from secretariat.features.ledger.rows import TransactionFilter
 from secretariat.formats.table_types import UnreadableFileError
 from secretariat.ui import theme
 from secretariat.ui.actions import act
@@ -303,6 +305,7 @@ class BankView(Page):
         left.import_requested.connect(self.import_panel.choose_file)
         left.columns_requested.connect(self.import_panel.choose_file_and_columns)
         left.members_requested.connect(self._add_members)
+        left.outstanding_requested.connect(self._show_outstanding)
         left.removal_requested.connect(self._remove_statement)
         left.account_selected.connect(self._choose_account)
         left.balance_entered.connect(
@@ -378,6 +381,8 @@ class BankView(Page):
         previous_ids = {entry.id for entry in self._get_pending_entries()}
         table.blockSignals(True)
         self.account_pane.show_detail(account, self.detail.accounts)
+        can_list = "accounts_tab" in self._context.features and not account.waiting_count
+        self.account_pane.outstanding_button.setVisible(can_list and bool(self._list_outstanding_ids()))
         certain = [
             match_row
             for match_row in account.unmatched
@@ -430,6 +435,7 @@ class BankView(Page):
             )
             title = _("Choose a line") if account.unmatched else done
             self.done.set_texts(title, message)
+            self.done.tile.set_picture("alert" if tone == "warn" else "checkcircle", tone or "neutral")
             self.next_button.setText(
                 _("See these lines") if self._find_other_pending_accounts() else _("Accountant’s file")
             )
@@ -488,6 +494,15 @@ class BankView(Page):
         """Return the ids of accounts with unmatched lines; empty while the current account has some."""
         is_done = self._account is not None and not self._account.unmatched
         return [account.account.id for account in self.detail.accounts if is_done and account.waiting_count]
+
+    def _list_outstanding_ids(self) -> tuple[int, ...]:
+        if self._account is None or (reconciliation := self._account.reconciliation) is None:
+            return ()
+        return tuple({item.id for item in (*reconciliation.outstanding, *reconciliation.overdue)})
+
+    def _show_outstanding(self) -> None:
+        chosen = TransactionFilter(ids=self._list_outstanding_ids())
+        self._context.go_to(TransactionsRoute(chosen, _("Not on the statement")))
 
     def _go_to_next_step(self) -> None:
         if others := self._find_other_pending_accounts():

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from datetime import timedelta
 from decimal import Decimal
 from functools import partial
 
@@ -13,9 +12,14 @@ from PySide6.QtWidgets import QAbstractItemView
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_day_month, format_month_year, format_short_date
+from secretariat.core.locale_formatting import (
+    format_day_month,
+    format_month_year,
+    format_short_date,
+    join_details,
+)
 from secretariat.core.roles import Permission
-from secretariat.features.bank.rows import BankAccountDetail, StatementRow
+from secretariat.features.bank.rows import BankAccountDetail, BankReconciliation, StatementRow
 from secretariat.features.bank.text import format_bank_amount, format_statement_issue, get_input_currency
 from secretariat.features.bank.ui.statement_line_columns import build_bank_line_columns
 from secretariat.ui import theme
@@ -39,6 +43,7 @@ from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
+_MAX_NAMED_ITEMS = 5
 _STATUS_ICONS = {"ok": ("check", "ok_fill"), "warn": ("alert", "warn_fill"), "": ("minus", "text2")}
 
 
@@ -74,12 +79,39 @@ def describe_balance_check(detail: BankAccountDetail) -> tuple[str, str]:
         if detail.paid_out_on is None:
             return "warn", _("This payout is not on a bank statement yet.")
         return "ok", _("This payout is on the bank statement.")
+    if detail.reconciliation is None:
+        return "", _("This account is in another currency and is not part of your books.")
     if last is None or last.closing is None:
         return "warn", _("The file gives no balance. Enter it to check for missing transactions.")
-    if not detail.has_two_balances:
+    if detail.waiting_count:
+        return "", _("The balance will be checked once all lines are matched.")
+    return _describe_reconciliation(detail.reconciliation, detail.currency)
+
+
+def _describe_reconciliation(reconciliation: BankReconciliation, currency: str) -> tuple[str, str]:
+    if difference := reconciliation.difference:
+        return "warn", _(
+            "Your accounts differ from the bank by {amount}. Check the opening balance, the ignored lines and the "
+            "transactions ticked by hand.",
+            amount=format_bank_amount(abs(difference), currency),
+        )
+    if reconciliation.overdue:
+        return "warn", ngettext(
+            "{count} transaction should be on a statement by now. Check its account, and that it was not "
+            "entered twice.",
+            "{count} transactions should be on a statement by now. Check their account, and that they were not "
+            "entered twice.",
+            len(reconciliation.overdue),
+        )
+    if not reconciliation.has_two_balances:
         return "", _("The balance is saved. It will be used to check the next statement.")
-    since = format_date(detail.statements[0].first_on)
-    return "ok", _("No transaction is missing since {day}. The balance agrees with the bank.", day=since)
+    if reconciliation.outstanding:
+        return "ok", ngettext(
+            "Your accounts agree with the bank, allowing for {count} transaction not yet on the statement.",
+            "Your accounts agree with the bank, allowing for {count} transactions not yet on the statement.",
+            len(reconciliation.outstanding),
+        )
+    return "ok", _("Your accounts agree with the bank.")
 
 
 class _BankLineTable(RowTableView):
@@ -103,6 +135,7 @@ class AccountPane(Panel):
     import_requested = Signal()
     columns_requested = Signal()
     members_requested = Signal()
+    outstanding_requested = Signal()
     account_selected = Signal(int)
     balance_entered = Signal(int, object)
 
@@ -130,7 +163,11 @@ class AccountPane(Panel):
             on=self.members_requested.emit,
             needs=Permission.MONEY,
         )
-        self._accounts, self._figures = column(), row(spacing=16)
+        self._accounts = column()
+        self._figures = column(spacing=2)
+        self.outstanding_button = button(
+            _("See the transactions"), "link", on=self.outstanding_requested.emit, compact=True
+        )
         self.model = RowTableModel(build_bank_line_columns(), group=lambda entry: entry.group, parent=self)
         self.table = _BankLineTable(self.model, row_height=44, name=_("Bank lines"))
         self.table.handle_key = handle_key
@@ -141,7 +178,13 @@ class AccountPane(Panel):
         self.balance.setPlaceholderText(_("Balance to enter"))
         self.balance.returnPressed.connect(self._on_balance_entered)
         head = row((column(self.title, self._subtitle, spacing=0), 1), self.files, self.import_button)
-        foot = row((self._status_icon, Qt.AlignmentFlag.AlignVCenter), (self.status_label, 1), self.balance, spacing=6)
+        foot = row(
+            (self._status_icon, Qt.AlignmentFlag.AlignVCenter),
+            (self.status_label, 1),
+            self.outstanding_button,
+            self.balance,
+            spacing=6,
+        )
         below = wrap_layout(column(self._figures, foot, spacing=6, margins=(16, 10)))
         below.setProperty("is_needed", True)  # notices must not cover the balance
         above = column(head, self._accounts, row(self.add_members_button, None), margins=(16, 12))
@@ -170,7 +213,7 @@ class AccountPane(Panel):
         self.add_members_button.setVisible(bool(detail.unknown_payer_lines))
         clear_layout(self._figures)
         for title, figure in _build_summary_figures(detail, last) if last else ():
-            self._figures.addWidget(wrap_layout(column(label(title, "small"), label(figure, "strong"), spacing=0)), 1)
+            self._figures.addWidget(wrap_layout(row((ElidedLabel(title, "small"), 1), label(figure, "strong"))))
         show_added_widgets(self._figures)
         self._show_status(*describe_balance_check(detail))
         self.balance.set_currency(get_input_currency(detail.currency))
@@ -227,7 +270,7 @@ class AccountPane(Panel):
 
 
 def _build_summary_figures(detail: BankAccountDetail, last: StatementRow) -> list[tuple[str, str]]:
-    """Return ``(label, amount)`` pairs: opening, total and closing, or HelloAsso's payments, fees and payout."""
+    """Return ``(label, amount)`` pairs: the reconciliation, or HelloAsso's payments, fees and payout."""
     total = format_bank_amount(last.total, detail.currency)
     if detail.account.is_online:
         paid = [(_("Paid out on {day}", day=format_day_month(detail.paid_out_on)), total)] if detail.paid_out_on else []
@@ -238,17 +281,35 @@ def _build_summary_figures(detail: BankAccountDetail, last: StatementRow) -> lis
             (_("Bank fees"), fees_text),
             *paid,
         ]
-    closing_on = last.closing_on or last.last_on
-    opening = last.opening
-    is_proved = detail.has_two_balances and not detail.findings
-    if opening is None and last.closing is not None and (closing_on <= last.last_on or is_proved):
-        opening = last.closing - last.total
-    before, after = (
-        (
-            _("Balance on {day}", day=format_day_month(day)),
-            "—" if amount is None else format_bank_amount(amount, detail.currency),
-        )
-        for day, amount in ((last.first_on - timedelta(days=1), opening), (closing_on, last.closing))
+    if detail.reconciliation is None:
+        return []
+    # The lines to match need the room, and most of the outstanding transactions are among them.
+    name_count = 0 if detail.waiting_count else _MAX_NAMED_ITEMS
+    return _build_reconciliation_figures(detail.reconciliation, detail.currency, name_count)
+
+
+def _build_reconciliation_figures(
+    reconciliation: BankReconciliation, currency: str, name_count: int
+) -> list[tuple[str, str]]:
+    def format_term(amount: Decimal) -> str:
+        return ("+" if amount > 0 else "") + format_bank_amount(amount, currency)
+
+    day = format_day_month(reconciliation.on)
+    stated = reconciliation.statement_balance
+    figures = [
+        (_("Statement balance on {day}", day=day), "—" if stated is None else format_bank_amount(stated, currency))
+    ]
+    for item in reconciliation.outstanding[:name_count]:
+        name = item.name or (_("Money in") if item.amount > 0 else _("Expense"))
+        figures.append((join_details(format_short_date(item.booked_on), name), format_term(item.amount)))
+    if others := reconciliation.outstanding[name_count:]:
+        title = ngettext("{count} transaction not yet matched", "{count} transactions not yet matched", len(others))
+        figures.append((title, format_term(sum((item.amount for item in others), Decimal(0)))))
+    if reconciliation.waiting_total:
+        figures.append((_("Statement lines to match"), format_term(-reconciliation.waiting_total)))
+    if reconciliation.difference:
+        figures.append((_("Difference"), format_term(reconciliation.difference)))
+    figures.append(
+        (_("Balance in your accounts on {day}", day=day), format_bank_amount(reconciliation.book_balance, currency))
     )
-    counted = ngettext("{count} line", "{count} lines", last.line_count)
-    return [before, (counted, f"+{total}" if last.total > 0 else total), after]
+    return figures

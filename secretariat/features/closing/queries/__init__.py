@@ -31,11 +31,11 @@ from secretariat.features.closing.rows import AccountantExportRow, AccountingEnt
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.ledger.bank_models import BankLine, BankStatement
 from secretariat.features.ledger.models import Account, Receivable, Transaction
-from secretariat.features.ledger.queries.entries import load_accounting_basis
+from secretariat.features.ledger.queries.entries import load_period_basis
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.rows import ReceivableFilter
-from secretariat.features.ledger.rules import AccountingBasis, AccountKind
+from secretariat.features.ledger.rules import AccountKind
 from secretariat.features.ledger.rules.periods import (
     AccountingPeriod,
     choose_default_year,
@@ -62,7 +62,7 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
     span = span or choose_default_year(today, years, until)
     year = compute_membership_period(association.year_kind, association.year_start_month, span.first_on)
     lock = next((lock for lock in locks if lock.until >= span.last_on), None)
-    basis = AccountingBasis(lock.basis) if lock else load_accounting_basis(session)
+    basis = load_period_basis(session, span.last_on)
     numbers, members = load_account_numbers(session), load_member_names(session)
     entries = JournalBuilder(session, numbers, members).build(basis, span)
     dues, payments = list_period_dues(session, members, span), list_period_payments(session, members, span)

@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.gc_control import pause_gc
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.queries import (
+    load_active_locks,
     load_association,
     load_currency,
     load_member_kind,
@@ -56,6 +57,14 @@ def load_accounting_basis(session: Session) -> AccountingBasis:
     if (chosen := load_association(session).accounting_basis) in tuple(AccountingBasis):
         return AccountingBasis(chosen or "")
     return AccountingBasis.CASH if load_member_kind(session) is MemberKind.PERSONS else AccountingBasis.ACCRUAL
+
+
+def load_period_basis(session: Session, last_on: date) -> AccountingBasis:
+    """Load the basis of the period that ends on a date. A locked period keeps the one that it was locked with."""
+    for lock in load_active_locks(session):
+        if lock.until >= last_on:
+            return AccountingBasis(lock.basis)
+    return load_accounting_basis(session)
 
 
 @pause_gc()

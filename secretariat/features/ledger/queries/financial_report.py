@@ -13,9 +13,9 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.features.association.queries import load_currency, load_year_starting_in
-from secretariat.features.ledger.models import Budget, Receivable, Transaction
+from secretariat.features.ledger.models import Budget, Receivable, Transaction, TreasurerComment
 from secretariat.features.ledger.queries.accounts import load_account_balances, load_account_rows, load_category_rows
-from secretariat.features.ledger.queries.entries import load_accounting_basis, load_entries
+from secretariat.features.ledger.queries.entries import load_entries, load_period_basis
 from secretariat.features.ledger.queries.receivables import load_unsettled_rows
 from secretariat.features.ledger.rows import FinanceCategoryRow
 from secretariat.features.ledger.rows.financial_report import AccountFigures, CategoryFigures, FinancialReport
@@ -46,13 +46,17 @@ def load_book_years(session: Session, today: date) -> list[AccountingPeriod]:
 def load_financial_report(
     session: Session, year: int, today: date, basis: AccountingBasis | None = None
 ) -> FinancialReport:
-    """Load the report of the year that starts in ``year``, by default on the association's basis."""
-    basis, period = basis or load_accounting_basis(session), load_financial_year(session, year)
+    """Load the report of the year that starts in ``year``, by default on that year's basis."""
+    period = load_financial_year(session, year)
+    previous_basis = basis or load_period_basis(session, period.day_before)
+    basis = basis or load_period_basis(session, period.last_on)
     previous_period = AccountingPeriod(period.first_on.replace(year=year - 1), period.day_before)
     if period.contains(today):
         period = period._replace(last_on=today)
     entries = load_entries(session, basis, period.last_on)
-    current, previous = _sum_by_target(entries, period), _sum_by_target(entries, previous_period)
+    previous_entries = entries if previous_basis is basis else load_entries(session, previous_basis, period.day_before)
+    current = _sum_by_target(entries, period)
+    previous = _sum_by_target(previous_entries, previous_period)
     ever = _sum_by_target(entries, AccountingPeriod(date.min, period.last_on))
     earlier = _sum_by_target(entries, AccountingPeriod(date.min, period.day_before))
     budgets = {
@@ -65,6 +69,8 @@ def load_financial_report(
         period=period,
         previous_period=previous_period,
         basis=basis,
+        previous_basis=previous_basis,
+        comment=session.scalar(select(TreasurerComment.text).filter_by(year=year)) or "",
         currency=load_currency(session).code,
         categories=tuple(
             CategoryFigures(
@@ -93,8 +99,10 @@ def load_financial_report(
 
 
 def load_category_totals(session: Session, period: AccountingPeriod) -> dict[FinanceCategoryRow, Decimal]:
-    """Load the report's non-zero income and expenses of any period, on the association's basis."""
-    entries = load_entries(session, load_accounting_basis(session), period.last_on, first_on=period.first_on)
+    """Load the report's non-zero income and expenses of any period, on that period's basis."""
+    entries = load_entries(
+        session, load_period_basis(session, period.last_on), period.last_on, first_on=period.first_on
+    )
     totals = _sum_by_target(entries, period)
     return {row: amount for row in load_category_rows(session) if (amount := _get_category_total(totals, row))}
 

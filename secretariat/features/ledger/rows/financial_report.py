@@ -48,6 +48,8 @@ class FinancialReport:
     period: AccountingPeriod
     previous_period: AccountingPeriod
     basis: AccountingBasis
+    previous_basis: AccountingBasis
+    comment: str
     currency: str
     categories: tuple[CategoryFigures, ...]
     accounts: tuple[AccountFigures, ...]

@@ -73,6 +73,7 @@ class CategoryKey(TextChoices):
     ADVERTISING = "advertising", N_("Printing and advertising")
     TRAVEL = "travel", N_("Travel")
     RECEPTIONS = "receptions", N_("Receptions")
+    EVENT_COSTS = "event_costs", N_("Event costs")
     POSTAGE = "postage", N_("Postage, telephone and internet")
     BANK_FEES = "bank_fees", N_("Bank fees")
     AFFILIATIONS = "affiliations", N_("Affiliations and licences")

@@ -17,8 +17,9 @@ from secretariat.core.roles import Role
 from secretariat.db.store import Store
 from secretariat.features.accounts_tab.ui.financial_report_page import FinancialReportPage
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.closing.rows import ClosingIssueKind
 from secretariat.features.ledger.routes import FinancialReportRoute
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.club_year import enter_club_year, record
@@ -47,7 +48,11 @@ def test_switching_the_basis_changes_the_result_and_the_explanation(
     window: MainWindow, page: FinancialReportPage
 ) -> None:
     assert find_cell(page, "Résultat (excédent) · 2025-2026").text().startswith("342,30")
-    page.basis_button.click()
+    dialog = window.show_settings("accounting")
+    settle(window)
+    dialog.section("accounting").counts_unpaid.click()
+    settle(window)
+    dialog.accept()
     settle(window)
     assert find_cell(page, "Résultat (excédent) · 2025-2026").text().startswith("422,30")
     assert "même impayées" in page.basis_text.text()
@@ -132,3 +137,11 @@ def test_the_report_fills_the_accounts_that_the_assembly_expects_and_is_updated_
         record(app, "-10", CategoryKey.RENT)
         settle(window)
     assert len(digests) == 2
+
+
+def test_a_negative_cash_box_is_shown_above_the_report(window: MainWindow, page: FinancialReportPage) -> None:
+    assert not page.warnings.isVisible()
+    record(window.context.opened, "-5000", CategoryKey.SUPPLIES, method=PaymentMethod.CASH)
+    settle(window)
+    assert page.warnings.isVisible()
+    assert [warning.lack for warning in page.detail.warnings] == [ClosingIssueKind.NEGATIVE_CASH]

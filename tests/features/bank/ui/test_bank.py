@@ -11,7 +11,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication
 
 from secretariat.application import Application
-from secretariat.core.locale_formatting import format_date, format_month_year
+from secretariat.core.locale_formatting import format_month_year
 from secretariat.core.routes import BankLinesRoute, HomeRoute, MembersImportRoute
 from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.bank.rules.matching_types import MatchKind
@@ -109,9 +109,7 @@ def test_a_whole_statement_is_explained_with_the_keys(opened: MainWindow, hands:
     hands.type("Loyer")
     press(hands, "Return")
     assert view.done.title.text() == "Toutes les lignes sont rapprochées."
-    assert view.done.text.text() == (
-        f"Il ne manque aucune opération depuis le {format_date(app.today)}. Le solde correspond à celui de la banque."
-    )
+    assert view.done.text.text() == "Vos comptes correspondent au relevé."
     assert owing(app) == dues[7:]
     classed = [
         (share.category_key, share.label)
@@ -323,6 +321,7 @@ def test_a_doubled_key_answers_no_question_and_a_file_is_removed_from_its_menu(
     hands.wait(READ_MS)
     assert (len(app.service(BankService).lines()), notice(opened)) == (3, "Relevé « autre.csv » retiré")
     assert not view.line.category_buttons[CategoryKey.GRANTS].isVisible(), "money that was spent is no grant"
+    assert view.line._find_quick_category(CategoryKey.EVENTS).key is CategoryKey.EVENT_COSTS
 
 
 def test_the_demonstration_offers_a_statement_to_try(opened: MainWindow, hands: SimulatedUser) -> None:

@@ -35,7 +35,7 @@ from tests.helpers.ui.windows import preview_shown
 EMPLOYEES = {"Alizé": 4, "Brume": 12, "Caillou": 9, "Dolmen": 30, "Estive": 15, "Fougère": 3, "Granit": 25}
 # 4 050 + 3 680 called; 1 000 + 1 500 + 150 + 620 received, Fougère's cheque among them: it came back in January.
 SUM_OF_2026 = "0 + 7730 (15) − 3270 (8) + 0 = 4460 (7)"
-WHOLE = "Il ne manque aucune opération depuis le 5 janvier 2026. Le solde correspond à celui de la banque."
+WHOLE = "Vos comptes correspondent au relevé."
 
 
 @pytest.fixture
@@ -188,7 +188,7 @@ def the_first_statement_is_matched(she: Treasurer) -> None:
     )
     she.press("Return", "Return")
     she.assert_screens(
-        bank=[WHOLE, "Solde au 4 janvier · 2000 · 4 lignes · +2488 · Solde au 27 février · 4488"],
+        bank=[WHOLE, "Solde du relevé au 27 février · 4488 · Solde dans vos comptes au 27 février · 4488"],
         home=[
             "Cotisations 2026 · 61 % · 2500 reçus sur 4050 · 1550 en retard",
             "4 adhérents en retard de paiement, pas de relance aujourd’hui · 1550 en retard"
@@ -376,7 +376,7 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
     )
     she.press("Return", "Return", "Return")
     she.assert_screens(
-        bank=[WHOLE, "Solde au 14 septembre · 4488 · 3 lignes · +758 · Solde au 31 décembre · 5246"],
+        bank=[WHOLE, "Solde du relevé au 31 décembre · 5246 · Solde dans vos comptes au 31 décembre · 5246"],
         home=[
             "Cotisations 2027 · 16 % · 620 reçus sur 3680 · 3060 à recevoir",
             "2 adhérents en retard à relancer · 800 en retard · 2026",
@@ -423,7 +423,7 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
     she.click("Rapprocher")
     she.press("Return")
     she.assert_screens(
-        bank=[WHOLE, "Solde au 13 janvier · 5246 · 1 ligne · −300 · Solde au 14 janvier · 4946"],
+        bank=[WHOLE, "Solde du relevé au 14 janvier · 4946 · Solde dans vos comptes au 14 janvier · 4946"],
         home=[
             "Cotisations 2027 · 16 % · 620 reçus sur 3680 · 3060 à recevoir",
             "3 adhérents en retard à relancer · 1100 en retard · 2026",
@@ -504,7 +504,7 @@ def most_pay_in_spring(she: Treasurer) -> None:
     )
     she.press("Return", "Return")
     she.assert_screens(
-        bank=[WHOLE, "Solde au 14 avril · 4946 · 5 lignes · +3320 · Solde au 30 avril · 8266"],
+        bank=[WHOLE, "Solde du relevé au 30 avril · 8266 · Solde dans vos comptes au 30 avril · 8266"],
         home=[
             "Cotisations 2027 · 70 % · 3040 reçus sur 4320 · 1280 en retard",
             "2 adhérents en retard à relancer · 2080 en retard · 2026, 2027",

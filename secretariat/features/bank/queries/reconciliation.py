@@ -1,0 +1,136 @@
+"""Compare each bank account in the ledger with the balance of its statement."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date, timedelta
+from decimal import Decimal
+
+from sqlalchemy import exists, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.features.association.queries import load_currency
+from secretariat.features.bank.queries import load_bank_statements
+from secretariat.features.bank.rows import BankReconciliation, OutstandingItem, StatementRow
+from secretariat.features.bank.rules import find_opening_balance
+from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
+from secretariat.features.ledger.models import Account, Split, Transaction
+from secretariat.features.ledger.queries.accounts import load_account_balances
+from secretariat.features.ledger.queries.allocations import is_booked
+from secretariat.features.ledger.rules import LATEST, STATEMENT_ACCOUNT_KINDS, ZERO, PaymentMethod
+from secretariat.features.members.models import Party
+
+_TRANSIT = timedelta(days=7)
+"""Time allowed for a transaction to appear on a statement."""
+_CHEQUE_TRANSIT = timedelta(days=60)
+"""Time allowed for a payee to cash the association's cheque."""
+
+
+def load_reconciliations(session: Session, until: date = LATEST) -> dict[int, BankReconciliation]:
+    """Reconcile the bank accounts at their last stated balance up to a date, by account id.
+
+    Accounts without a statement or in another currency are left out.
+    """
+    query = select(Account).where(
+        Account.kind.in_(STATEMENT_ACCOUNT_KINDS),
+        Account.currency.in_(("", load_currency(session).code)),
+        Account.id.in_(select(BankStatement.account_id).where(BankStatement.first_on <= until)),
+    )
+    return {
+        account.id: _reconcile(session, account, until) for account in session.scalars(query.order_by(Account.id)).all()
+    }
+
+
+def _reconcile(session: Session, account: Account, until: date) -> BankReconciliation:
+    statements = load_bank_statements(session, account.id)
+    covered_until = max(statement.last_on for statement in statements)
+    balances = {row.closing_on or row.last_on: row.closing for row in statements if row.closing is not None}
+    on = max((day for day in balances if day <= until), default=min(covered_until, until))
+    opened_on = account.opened_on or date.min
+    first_on = max(opened_on, statements[0].first_on)
+    lines = select(BankLine).filter_by(account_id=account.id).where(~exists().where(BankMatch.line_id == BankLine.id))
+    waiting = session.execute(lines.with_only_columns(BankLine.booked_on, BankLine.amount)).all()
+    waiting_amounts = Counter(amount for _day, amount in waiting)
+
+    outstanding = []
+    unseen = []
+    earlier = []
+    for item, seen_on in _load_open_items(session, account.id, on):
+        if seen_on is not None:
+            outstanding.append(item if item.booked_on <= on else replace(item, amount=-item.amount))
+        elif item.booked_on >= first_on:
+            unseen.append(item)
+            if item.booked_on <= on:
+                outstanding.append(item)
+        elif item.booked_on >= opened_on:
+            earlier.append(item)
+    reconciliation = BankReconciliation(
+        account=account.display_name,
+        on=on,
+        statement_balance=balances.get(on),
+        outstanding=tuple(outstanding),
+        has_two_balances=len(balances) > 1 or _has_stated_opening(account, statements),
+        waiting_total=sum((amount for day, amount in waiting if opened_on <= day <= on), ZERO),
+        book_balance=load_account_balances(session, on, until)[account.id],
+        overdue=tuple(_iter_overdue(unseen, covered_until, waiting_amounts)),
+    )
+    # What precedes the first statement is taken to have reached the bank, unless it is exactly what the bank lacks.
+    if reconciliation.difference and reconciliation.difference == sum(item.amount for item in earlier):
+        overdue = (*_iter_overdue(earlier, covered_until, waiting_amounts), *reconciliation.overdue)
+        return replace(reconciliation, outstanding=(*earlier, *outstanding), overdue=overdue)
+    return reconciliation
+
+
+def _has_stated_opening(account: Account, statements: Sequence[StatementRow]) -> bool:
+    """Return whether the bank or the user gave an opening balance, instead of its being worked out backwards."""
+    is_typed = (account.opened_on, account.opening_balance) not in map(find_opening_balance, statements)
+    return is_typed or any(statement.opening is not None for statement in statements)
+
+
+def _iter_overdue(
+    items: Iterable[OutstandingItem], covered_until: date, waiting: Counter[Decimal]
+) -> Iterator[OutstandingItem]:
+    """Yield the items that the statements should show by now, and that equal no line still to match."""
+    for item in items:
+        if waiting[item.amount]:
+            waiting[item.amount] -= 1
+        elif covered_until - item.booked_on >= (_CHEQUE_TRANSIT if item.is_issued_cheque else _TRANSIT):
+            yield item
+
+
+def _load_open_items(session: Session, account_id: int, on: date) -> list[tuple[OutstandingItem, date | None]]:
+    """Load the unticked movements, and those that the bank dates on the other side of a day, with the bank's date."""
+    seen = (
+        select(BankMatch.transaction_id, func.min(BankLine.booked_on).label("day"))
+        .join(BankLine)
+        .where(BankLine.account_id == account_id)
+        .group_by(BankMatch.transaction_id)
+        .subquery()
+    )
+    is_early = (Transaction.booked_on <= on) & (seen.c.day > on)
+    is_late = (Transaction.booked_on > on) & (seen.c.day <= on)
+    booked = (
+        select(Transaction, Party.name, seen.c.day)
+        .select_from(Transaction)
+        .outerjoin(Party, Party.id == Transaction.party_id)
+        .outerjoin(seen, seen.c.transaction_id == Transaction.id)
+        .where(is_booked())
+    )
+    own = booked.add_columns(Transaction.amount).where(Transaction.account_id == account_id)
+    transfers = booked.add_columns(-Split.amount).join(Split, Split.transaction_id == Transaction.id)
+    transfers = transfers.where(Split.account_id == account_id)
+    items: list[tuple[OutstandingItem, date | None]] = []
+    for query, is_cleared in ((own, Transaction.is_cleared), (transfers, Split.is_cleared)):
+        is_unseen = seen.c.day.is_(None) & ~is_cleared
+        for transaction, name, seen_on, amount in session.execute(query.where(is_unseen | is_early | is_late)):
+            item = OutstandingItem(
+                id=transaction.id,
+                booked_on=transaction.booked_on or transaction.paid_on,
+                amount=amount,
+                name=transaction.description or name or transaction.payer or transaction.number or "",
+                is_issued_cheque=amount < 0 and transaction.method is PaymentMethod.CHEQUE,
+            )
+            items.append((item, seen_on))
+    return sorted(items, key=lambda pair: (pair[0].booked_on, pair[0].id))

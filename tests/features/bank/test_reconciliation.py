@@ -1,0 +1,128 @@
+"""The ledger is compared with the statement, and ordinary lines get the right first proposal."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.questions import answering
+from secretariat.features.accounts_tab.report_service import FinancialReportService
+from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.rows import ReconciliationLineRow
+from secretariat.features.bank.rules.matching_types import BankLineShare, MatchKind
+from secretariat.features.bank.service import BankService
+from secretariat.features.bank.ui.statement_and_balance_pane import describe_balance_check
+from secretariat.features.closing.rows import ClosingIssueKind
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.ledger.commands import SaveAccount
+from secretariat.features.ledger.rules import AccountKind, CategoryKey, PaymentMethod
+from tests.helpers.club_year import add_debt, record
+from tests.helpers.services.bank import HEADERS, take
+from tests.helpers.services.bank_sample import accept_first_proposals, class_line, import_bank_lines
+from tests.helpers.services.dues_sample import prepare_with_dues
+
+MAY = date(2027, 5, 3)
+FEE = "20/05/2027;FRAIS;10,00;;980,00"
+PAYOUT = "20/05/2027;VIR HELLOASSO;;900,00;1890,00"
+
+
+@pytest.fixture(autouse=True)
+def members(app: Application) -> dict[str, int]:
+    return prepare_with_dues(app)
+
+
+def import_statement(app: Application, last_line: str) -> tuple[ReconciliationLineRow, ...]:
+    take(app, f"{HEADERS}02/01/2027;FRAIS;10,00;;990,00\n{last_line}\n")
+    return app.service(BankService).unmatched_lines()
+
+
+def read_verdict(app: Application) -> tuple[str, dict[ClosingIssueKind, Decimal | None]]:
+    """Return the tone of the bank page, and the warnings above the report."""
+    tone, _message = describe_balance_check(app.service(BankService).detail().accounts[0])
+    return tone, {issue.lack: issue.amount for issue in app.service(FinancialReportService).detail(2027).warnings}
+
+
+def type_card_payments(app: Application, members: dict[str, int]) -> None:
+    for name, amount in (("Nacelle", 50), ("Brume", 600), ("Caillou", 300)):
+        command = RecordPayment(party_id=members[name], paid_on=MAY, amount=Decimal(amount), method=PaymentMethod.CARD)
+        app.dues.record_payment(command)
+
+
+@pytest.mark.both_databases
+def test_a_cheque_not_yet_cashed_is_named_and_the_balances_agree(app: Application) -> None:
+    rows = import_statement(app, FEE)
+    record(app, "-75", CategoryKey.RENT, MAY, method=PaymentMethod.CHEQUE, description="Salle")
+    assert read_verdict(app) == ("", {ClosingIssueKind.LINES: -20})
+    accept_first_proposals(app, *rows)
+    reconciliation = app.service(BankService).detail().accounts[0].reconciliation
+    assert [(item.name, item.amount) for item in reconciliation.outstanding] == [("Salle", -75)]
+    assert (reconciliation.statement_balance, reconciliation.book_balance) == (980, 905)
+    assert read_verdict(app) == ("ok", {})
+
+
+def test_an_ignored_line_leaves_a_difference(app: Application) -> None:
+    first, second = import_statement(app, FEE)
+    accept_first_proposals(app, first)
+    ignored = BankLineShare(MatchKind.IGNORED, second.line.amount)
+    app.service(BankService).match([MatchLine(line_id=second.id, shares=(ignored,))])
+    assert read_verdict(app) == ("warn", {ClosingIssueKind.BANK_DIFFERENCE: 10})
+
+
+@pytest.mark.both_databases
+def test_a_payout_takes_the_typed_card_payments_that_add_up_to_it(app: Application, members: dict[str, int]) -> None:
+    type_card_payments(app, members)
+    accept_first_proposals(app, *import_statement(app, PAYOUT))
+    assert [row.balance for row in app.ledger.accounts() if row.balance] == [1940]
+    assert read_verdict(app) == ("warn", {ClosingIssueKind.UNSEEN: 50})
+
+
+def test_card_payments_left_in_the_bank_are_never_green(app: Application, members: dict[str, int]) -> None:
+    type_card_payments(app, members)
+    with answering(lambda _question: True):
+        accept_first_proposals(app, *import_statement(app, PAYOUT))
+    assert read_verdict(app) == ("warn", {ClosingIssueKind.UNSEEN: 950, ClosingIssueKind.NEGATIVE_ONLINE: -900})
+
+
+def test_a_payout_before_its_payments_warns_until_they_are_entered(app: Application) -> None:
+    accept_first_proposals(app, *import_statement(app, PAYOUT))
+    assert read_verdict(app) == ("ok", {ClosingIssueKind.NEGATIVE_ONLINE: -900})
+    (online,) = (row for row in app.ledger.accounts() if row.kind is AccountKind.ONLINE)
+    record(app, "900", CategoryKey.SALES, MAY, account_id=online.id)
+    assert read_verdict(app) == ("ok", {})
+
+
+def test_a_payout_that_its_account_covers_needs_no_file_of_payments(app: Application) -> None:
+    online_id = app.ledger.save_account(SaveAccount(name="HelloAsso", kind=AccountKind.ONLINE))
+    record(app, "950", CategoryKey.SALES, MAY, account_id=online_id)
+    assert not import_statement(app, PAYOUT)[1].proposals[0].lacks_payments
+
+
+def test_a_creditor_with_the_exact_amount_comes_before_a_keyword(app: Application) -> None:
+    claim_id = add_debt(app, "-36", CategoryKey.TRAVEL, MAY)
+    claim, fee = import_bank_lines(
+        app, "14/05/2027;VIR SEPA ROY REMB FRAIS;36,00;", "15/05/2027;COTISATION COMPTE ASSO;5,00;"
+    )
+    assert claim.proposals[0].shares[0].receivable_id == claim_id
+    assert fee.proposals[0].shares[0].category_key is CategoryKey.BANK_FEES
+
+
+def test_a_typed_expense_is_proposed_to_its_nearest_line_only(app: Application) -> None:
+    rent_id = record(app, "-300", CategoryKey.RENT, MAY, description="Loyer mai")
+    rows = import_bank_lines(app, "04/04/2027;PRLV SCI LOYER;300,00;", "04/05/2027;PRLV SCI LOYER;300,00;")
+    assert [row.proposals[0].shares[0].transaction_id for row in rows] == [None, rent_id]
+
+
+def test_an_income_category_once_given_to_a_debit_is_not_proposed_again(app: Application) -> None:
+    first, _second = import_bank_lines(app, "14/04/2027;CB TRAITEUR;89,90;", "14/05/2027;CB TRAITEUR;89,90;")
+    class_line(app, first, CategoryKey.EVENTS)
+    assert app.service(BankService).unmatched_lines()[0].proposals == ()
+
+
+def test_money_for_a_later_year_is_kept_and_does_not_pay_arrears(app: Application, members: dict[str, int]) -> None:
+    (row,) = import_bank_lines(app, "14/05/2027;VIR ATELIER BRUME COTISATION 2028;;600,00")
+    assert row.proposals[1].clues[-1].values == {"year": "2028"}
+    accept_first_proposals(app, row)
+    assert app.dues.member_dues(members["Brume"])[0].balance == 600
