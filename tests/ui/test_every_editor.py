@@ -117,7 +117,13 @@ from secretariat.features.grants.commands import ShareExpenses
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.forms import open_grant_answers_form
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
-from secretariat.features.ledger.commands import ReceiptFile, SaveAccount, SaveFinanceCategory, SaveTreasurerComment
+from secretariat.features.ledger.commands import (
+    ReceiptFile,
+    RecordRefund,
+    SaveAccount,
+    SaveFinanceCategory,
+    SaveTreasurerComment,
+)
 from secretariat.features.ledger.models import Account, Transaction
 from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
 from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveDocument
@@ -1012,6 +1018,7 @@ BLIND = {
     RecordDebtorNote,
     RecordGift,
     RecordProxy,
+    RecordRefund,
     RegisterParticipant,
     DuplicateEvents,
     RecordSignatures,

@@ -27,11 +27,13 @@ from secretariat.features.grants.rules import GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.features.ledger.commands import (
+    RecordRefund,
     SaveAccount,
     SaveFinanceCategory,
     SaveTransaction,
     SaveTreasurerComment,
     SplitDraft,
+    WaiveClaim,
 )
 from secretariat.features.ledger.models import ConversionNote
 from secretariat.features.ledger.rules import CategoryKey, CategoryKind, PaymentMethod
@@ -52,9 +54,12 @@ from tests.helpers.services import charters, grants, mail_sample, press, voting_
 from tests.helpers.services.association import image
 from tests.helpers.services.bank_sample import import_bank_lines
 from tests.helpers.services.board_sample import prepare_board
+from tests.helpers.services.dues_sample import prepare
 from tests.helpers.services.events import draft
 from tests.helpers.services.import_files import csv_file
 from tests.helpers.services.meetings_sample import add_assembly
+from tests.helpers.services.other_money import add_claim, add_gift
+from tests.helpers.services.privacy_sample import add_person_member
 from tests.helpers.services.voting_sample import board_in_session
 
 
@@ -97,6 +102,16 @@ def test_paying_event(app: Application) -> None:
     app.events.save_attendance(event, [AttendanceListRow(name="Eva Morel", is_present=True)], charges_price=True)
     app.events.cancel_event(event)
     app.events.delete_events([app.events.create_event(draft("Répétition", app.today))])
+
+
+def test_refund_and_waived_claim(app: Application) -> None:
+    prepare(app)
+    gift_id = add_gift(app, 20)
+    app.ledger.record_refund(
+        RecordRefund(transaction_id=gift_id, amount=Decimal(5), refunded_on=app.today, account_id=1)
+    )
+    claim_id = add_claim(app, add_person_member(app, "Anne", "Roy"))
+    app.ledger.waive_claim(WaiveClaim(id=claim_id, paid_on=app.today))
 
 
 def test_accounts_bank_and_budgets(app: Application) -> None:

@@ -146,7 +146,7 @@ class AssociationService(BaseService):
     def set_logo(self, image: bytes | None) -> None:
         """Store the logo image, or remove it if ``image`` is None."""
         message = N_("Logo removed") if image is None else N_("Logo changed")
-        attachment = _build_image_attachment("logo", image)
+        attachment = build_image_attachment("logo", image)
         with self._store.write(message) as unit:
             row = queries.load_association(unit.session)
             row.logo_digest = None if attachment is None else store_attachment(unit.session, **attachment)
@@ -176,7 +176,7 @@ class AssociationService(BaseService):
 
     def set_signature(self, signatory_id: int, image: bytes | None) -> None:
         """Store a signatory's signature image, or remove it if ``image`` is None."""
-        attachment = _build_image_attachment("signature", image)
+        attachment = build_image_attachment("signature", image)
         with self._store.write(N_("Signature changed")) as unit:
             row = unit.load(AssociationSignatory, signatory_id)
             row.signature_digest = None if attachment is None else store_attachment(unit.session, **attachment)
@@ -226,7 +226,7 @@ class InvalidImageError(UserError):
     """Raised when a logo or signature is not a valid PNG or JPEG image."""
 
 
-def _build_image_attachment(name: str, content: bytes | None) -> dict[str, Any] | None:
+def build_image_attachment(name: str, content: bytes | None) -> dict[str, Any] | None:
     """Sanitise an image and return its content, file name and media type; None without content."""
     if content is None:
         return None

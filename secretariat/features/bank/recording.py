@@ -34,7 +34,7 @@ from secretariat.features.ledger.bank_matches import (
 )
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.commands import SplitDraft
-from secretariat.features.ledger.models import Account, Payment, Receivable, Reversal, Transaction
+from secretariat.features.ledger.models import Account, Payment, Receivable, Refund, Reversal, Transaction
 from secretariat.features.ledger.mutations import (
     add_account,
     add_transaction,
@@ -43,6 +43,7 @@ from secretariat.features.ledger.mutations import (
 )
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.receiving import MoneySource, receive_money
+from secretariat.features.ledger.refunds import find_returned_gift, refund_income
 from secretariat.features.ledger.rules import (
     LATEST,
     ZERO,
@@ -141,7 +142,8 @@ class BankMatchRecorder:
             if share.transaction_id is not None:
                 yield from self._confirm(line, self._unit.get(Transaction, share.transaction_id), share.amount)
             elif share.kind is MatchKind.CLASSED:
-                yield _Link(self._record(line, [share]).id)
+                transaction = self._refund_gift(line, share) or self._record(line, [share])
+                yield _Link(transaction.id)
             elif share.kind is MatchKind.CREDIT:
                 yield _Link(self._refund_credit(line, share).id)
             else:
@@ -218,6 +220,19 @@ class BankMatchRecorder:
             or self._unit.session.scalar(select(Account.id).filter_by(kind=kind, name=counterpart.name).limit(1))
             or add_account(self._unit, kind, counterpart.name).id
         )
+
+    def _refund_gift(self, line: BankMovement, share: BankLineShare) -> Transaction | None:
+        """Record money that leaves the gifts against the gift that it returns; None if there is no such gift."""
+        if share.amount > 0 or share.category_key is not CategoryKey.GIFTS:
+            return None
+        day = self._get_booking_date(line)
+        gift_id = find_returned_gift(self._unit.session, -share.amount, day, f"{line.text} {line.payer}")
+        if gift_id is None:
+            return None
+        refund = Refund(
+            payment_id=gift_id, account_id=line.account_id, paid_on=day, method=_detect_method(line), is_cleared=True
+        )
+        return refund_income(self._unit, refund, self._build_splits(share, may_keep_credit=False)[0])
 
     def _refund_credit(self, line: BankMovement, share: BankLineShare) -> Transaction:
         day, method = self._get_booking_date(line), _detect_method(line)

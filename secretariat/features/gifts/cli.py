@@ -34,7 +34,14 @@ def list_gifts(context: CommandContext, arguments: Any) -> None:
     rows = [(gift, gift.receipt.number if gift.receipt else "") for gift in reversed(book.gifts)]
     if arguments.json:
         gifts = [
-            {"on": row.given_on, "donor": row.name, "amount": row.amount, "method": row.method, "receipt": number}
+            {
+                "id": row.id,
+                "on": row.given_on,
+                "donor": row.name,
+                "amount": row.amount,
+                "method": row.method,
+                "receipt": number,
+            }
             for row, number in rows
         ]
         echo_json({"gifts": gifts, "total": book.total})

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from pathlib import Path
 
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import FieldValidator
@@ -55,6 +56,7 @@ class SaveEntitlement:
     decree: str = ""
     signatory_name: str
     signatory_title: str
+    signature: Path | None = None  # an image; None keeps the one that the signatory has
     purpose: str | None = None
     street: str | None = None
     postcode: str | None = None

@@ -14,7 +14,8 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import add_switch_hint, load_today
 from secretariat.features.gifts.models import TaxReceipt, TaxReceiptLine
 from secretariat.features.gifts.rules import TaxReceiptError
-from secretariat.features.ledger.models import Split, Transaction
+from secretariat.features.ledger.models import FinanceCategory, Refund, Split, Transaction
+from secretariat.features.ledger.rules import CategoryKey
 from secretariat.features.members.models import PartyMerge
 
 UNDO_RECEIPTS = "gifts.cancel_receipts"
@@ -34,7 +35,7 @@ def undo_receipts(unit: WriteUnit, values: Mapping[str, Any]) -> None:
 
 def check_receipted_gifts_unchanged(unit: WriteUnit) -> None:
     """Raise ``TaxReceiptError`` if an action makes a receipt untrue, unless the money really went back."""
-    if any(change.table == PartyMerge.__tablename__ for change in unit.row_changes):
+    if _is_merge(unit):
         return
     for number, has_gone_back in _iter_untrue_receipts(unit):
         if not has_gone_back:
@@ -42,10 +43,33 @@ def check_receipted_gifts_unchanged(unit: WriteUnit) -> None:
             raise add_switch_hint(unit.session, "gifts", TaxReceiptError(message, number=number))
 
 
+def _is_merge(unit: WriteUnit) -> bool:
+    return any(change.table == PartyMerge.__tablename__ for change in unit.row_changes)
+
+
 def build_receipt_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield a notice for each receipt of a payment that has just bounced or been refunded."""
     for number, _has_gone_back in _iter_untrue_receipts(unit):
         yield _("Tax receipt {number} is no longer accurate. Cancel it in “Gifts”.", number=number)
+    if _returns_unknown_gift(unit):
+        yield _("The refunded gift was not found. If it has a tax receipt, cancel that in “Gifts”.")
+
+
+def _returns_unknown_gift(unit: WriteUnit) -> bool:
+    """Return whether an action takes money out of the gifts without naming a gift, while receipts exist."""
+    split_ids = {
+        change.first_id
+        for change in unit.row_changes
+        if change.table == Split.__tablename__ and (change.after or {}).get("category_id")
+    }
+    query = (
+        select(Split.id)
+        .join(Transaction)
+        .join(FinanceCategory)
+        .where(FinanceCategory.key == CategoryKey.GIFTS, Split.amount < 0, Transaction.payment_id.is_(None))
+        .where(select(TaxReceipt.id).exists())
+    )
+    return any(unit.session.scalar(query.where(Split.id.in_(chunk)).limit(1)) for chunk in chunk_ids(split_ids))
 
 
 def _iter_untrue_receipts(unit: WriteUnit) -> Iterator[tuple[str, bool]]:
@@ -55,10 +79,14 @@ def _iter_untrue_receipts(unit: WriteUnit) -> Iterator[tuple[str, bool]]:
     from secretariat.features.gifts.queries import load_receipt_rows  # every action comes here, and few need it
 
     renamed_ids = unit.find_changed_rows(Transaction, "payer").keys()
+    moved_ids = () if _is_merge(unit) else unit.find_changed_rows(Transaction, "party_id").keys()
     for row in load_receipt_rows(unit.session, TaxReceipt.id.in_(receipt_ids), TaxReceipt.cancelled_on.is_(None)):
         ids = {gift.transaction_id for gift in row.gifts}
-        if row.must_be_cancelled or (row.party_id is None and ids & renamed_ids):
-            returned = select(Transaction.id).where(Transaction.id.in_(ids), Transaction.ending.is_not(None))
+        has_left_child = any(gift.is_for_child and gift.transaction_id in moved_ids for gift in row.gifts)
+        if row.must_be_cancelled or has_left_child or (row.party_id is None and ids & renamed_ids):
+            refunded = select(Refund.payment_id).join(Split).where(Split.category_id.is_not(None)).correlate(None)
+            has_gone_back = Transaction.ending.is_not(None) | Transaction.id.in_(refunded)
+            returned = select(Transaction.id).where(Transaction.id.in_(ids), has_gone_back)
             yield row.number, unit.session.scalar(returned.limit(1)) is not None
 
 

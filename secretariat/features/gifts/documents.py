@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -11,7 +11,8 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money, format_short_date
 from secretariat.core.money import EUR
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
-from secretariat.features.gifts.rows import TaxReceiptRow
+from secretariat.features.gifts.rows import TaxReceiptRow, find_signature
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.merge_fields import format_place_and_date
@@ -38,6 +39,14 @@ class TaxReceiptLetters(LetterCorrespondence):
         receipt = self.receipts[addressee.party_id]
         return {"tax_receipt": receipt.number, "gift_total": format_money(receipt.amount, EUR)}
 
+    def _find_signature(self, receipt: TaxReceiptRow) -> bytes | None:
+        return find_signature(self.stationery.signatories, receipt.issuer.signatory_name)
+
+    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
+        if all(row.cancelled_on or self._find_signature(row) for row in self.receipts.values()):
+            return "", ""
+        return _("To be printed and signed by hand"), "warn"
+
     def format_subtitle(self, addressee: Addressee) -> str:
         if self.receipts[addressee.party_id].donor.is_company:
             return _("Receipt for gifts by a company, article 238 bis of the tax code (cerfa 16216)")
@@ -51,9 +60,8 @@ class TaxReceiptLetters(LetterCorrespondence):
             notice = _("Cancelled on {date}. This receipt gives no right to a tax reduction.")
             text = f"<b>{notice.format(date=format_date(receipt.cancelled_on))}</b>"
             parts = (LetterParagraphs(paragraphs=(text,), is_boxed=True),)
-        images = (row.signature for row in self.stationery.signatories if row.name == issuer.signatory_name)
         signatory = DocumentSignatory(
-            role=issuer.signatory_title, name=issuer.signatory_name, image=next(images, None), must_sign=True
+            role=issuer.signatory_title, name=issuer.signatory_name, image=self._find_signature(receipt), must_sign=True
         )
         return replace(
             letter,
@@ -72,9 +80,27 @@ def format_gift_dates(receipt: TaxReceiptRow) -> str:
     return _("{count} payments from {first} to {last}", count=len(receipt.gifts), first=days[0], last=days[-1])
 
 
+def _format_nature(receipt: TaxReceiptRow) -> str:
+    """Format the form and nature of the gifts, with the amount of each nature if there are two."""
+    if receipt.donor.is_company:
+        in_money = _("Gift of money")
+        in_expenses = _("Gift in kind: expenses whose refund the company expressly waives")
+    else:
+        in_money = _("Declaration of a manual gift, in money")
+        in_expenses = _(
+            "Declaration of a manual gift. Expenses incurred by volunteers, who expressly waive their refund"
+        )
+    waived = sum((gift.amount for gift in receipt.gifts if gift.is_waived), ZERO)
+    if not waived:
+        return in_money
+    if waived == receipt.amount:
+        return in_expenses
+    return f"{in_money} ({format_money(receipt.amount - waived, EUR)}). {in_expenses} ({format_money(waived, EUR)})"
+
+
 def _build_mentions(receipt: TaxReceiptRow) -> tuple[LetterPart, ...]:
     issuer, donor = receipt.issuer, receipt.donor
-    methods = dict.fromkeys(_(PAYMENT_METHOD_LABELS[gift.method]) for gift in receipt.gifts)
+    methods = dict.fromkeys(_(PAYMENT_METHOD_LABELS[gift.method]) for gift in receipt.gifts if not gift.is_waived)
     identity = (donor.name, donor.legal_form, donor.siren and f"SIREN {donor.siren}", donor.address)
     lines = (
         (_("Beneficiary"), f"{issuer.name}, {issuer.address} ({issuer.identifier})"),
@@ -82,8 +108,8 @@ def _build_mentions(receipt: TaxReceiptRow) -> tuple[LetterPart, ...]:
         (_("Type of organisation"), issuer.quality),
         (_("Donor"), ", ".join(filter(None, identity))),
         (_("Amount"), f"{format_money(receipt.amount, EUR)} ({spell_amount(receipt.amount, EUR)})"),
-        (_("Date of payment"), format_gift_dates(receipt)),
-        (_("Form and nature"), _("Gift of money") if donor.is_company else _("Declaration of a manual gift, in money")),
+        (_("Date of payment") if methods else _("Date of the gift"), format_gift_dates(receipt)),
+        (_("Form and nature"), _format_nature(receipt)),
         (pgettext("gift", "Paid by"), ", ".join(methods)),
     )
     statement = _(
@@ -92,6 +118,8 @@ def _build_mentions(receipt: TaxReceiptRow) -> tuple[LetterPart, ...]:
         article="238 bis" if donor.is_company else "200",
     )
     return (
-        PaymentInstructions(title=_("Receipt no. {number}", number=receipt.number), lines=lines),
+        PaymentInstructions(
+            title=_("Receipt no. {number}", number=receipt.number), lines=tuple(line for line in lines if line[1])
+        ),
         *(() if receipt.cancelled_on else (LetterParagraphs(paragraphs=(statement,)),)),
     )

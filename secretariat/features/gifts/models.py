@@ -82,6 +82,8 @@ class TaxReceiptLine(Record):
     given_on: Mapped[date]
     amount: Mapped[Decimal] = mapped_column(Cents)
     method: Mapped[PaymentMethod] = mapped_column(EnumType(PaymentMethod))
+    is_waived: Mapped[bool] = mapped_column(default=False)
+    is_for_child: Mapped[bool] = mapped_column(default=False)
 
 
 PERSONAL_DATA_SPECS = (

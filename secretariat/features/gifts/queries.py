@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -29,18 +30,21 @@ from secretariat.features.gifts.rows import (
     ReceiptIssuer,
     TaxReceiptRow,
     build_donor_key,
+    find_signature,
     is_ready_for_receipt,
 )
 from secretariat.features.gifts.rules import ReceiptNeed
 from secretariat.features.ledger.models import Receivable, Split, Transaction
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import is_booked, original_payment_id, select_splits
+from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
 from secretariat.features.ledger.rows import TransactionFilter, TransactionRow
 from secretariat.features.ledger.rules import ZERO, CategoryKey, PaymentMethod, TransactionKind
 from secretariat.features.ledger.rules.periods import compute_tax_receipt_deadline
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.age import is_minor
 from secretariat.features.privacy.models import Erasure
 from secretariat.features.privacy.rules import format_pseudonym
 from secretariat.hookspecs.people import ExternalPerson
@@ -51,7 +55,15 @@ GiftsByKey = Mapping[tuple[int, date], Gift]
 def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey:
     """Load what remains of each gift, oldest first; ``conditions`` must keep a payment with what follows it."""
     original, total = alias(Transaction, "original"), func.sum(Split.amount, type_=Cents)
-    keys = (original.id, Transaction.booked_on, original.method, original.party_id, Party.name, original.payer)
+    keys = (
+        original.id,
+        Transaction.booked_on,
+        original.method,
+        original.party_id,
+        Party.name,
+        original.payer,
+        original.kind,
+    )
     category_id = func.coalesce(Split.category_id, Receivable.finance_category_id)
     query = (
         select_splits(*keys, total)
@@ -64,7 +76,10 @@ def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey
         .order_by(Transaction.booked_on, original.id)
     )
     by_payment: defaultdict[int, list[Gift]] = defaultdict(list)
-    for id_, day, method, party_id, name, payer, amount in session.execute(query):
+    if not (rows := session.execute(query).all()):
+        return {}
+    adults = PayingAdults(session)
+    for id_, day, method, party_id, name, payer, kind, amount in rows:
         parts, rest = by_payment[id_], amount
         while rest < 0 and parts:  # what goes back comes off the latest part
             last = parts.pop()
@@ -72,7 +87,11 @@ def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey
             if rest > 0:
                 parts.append(last._replace(amount=rest))
         if amount > 0:
-            parts.append(Gift(id_, day, amount, method, party_id, name or payer))
+            is_waived = kind is TransactionKind.WAIVER
+            gift = Gift(id_, day, amount, method, party_id, name or payer, record_id=party_id, is_waived=is_waived)
+            if adult := adults.find(party_id, day):
+                gift = gift._replace(party_id=adult.party_id, name=adult.name, is_for_child=True)
+            parts.append(gift)
     return {gift.key: gift for parts in by_payment.values() for gift in parts}
 
 
@@ -86,7 +105,7 @@ def load_receipt_rows(
     lines: defaultdict[int, list[Gift]] = defaultdict(list)
     of_receipts = select(TaxReceiptLine).join(TaxReceipt).where(*conditions)
     for line in session.scalars(of_receipts.order_by(TaxReceiptLine.given_on, TaxReceiptLine.id)):
-        lines[line.receipt_id].append(Gift(line.transaction_id, line.given_on, line.amount, line.method))
+        lines[line.receipt_id].append(copy_fields(Gift, line))
     transaction_ids = of_receipts.with_only_columns(TaxReceiptLine.transaction_id).correlate(None)
     if gifts is None:
         gifts = load_gifts(session, original_payment_id().in_(transaction_ids))
@@ -97,7 +116,8 @@ def load_receipt_rows(
         return (
             gift is not None
             and gift.amount >= certified[line.key]
-            and gift.party_id == receipt.party_id
+            # Naming another guardian later does not change who paid.
+            and (line.is_for_child or gift.record_id == receipt.party_id)
             and gift.method in (line.method, PaymentMethod.UNKNOWN)
         )
 
@@ -136,19 +156,37 @@ def load_donor_details(
     named: list[Gift | TransactionRow] = [*gifts.values(), *transactions]
     details = {build_donor_key(row.party_id, row.name): DonorDetails(name=row.name) for row in named if row.name}
     in_force = (row for row in receipts if not (row.cancelled_on or row.must_be_cancelled))
-    last = {gifts[row.gifts[0].key].donor_key: row.donor for row in in_force}
+    last = {
+        gifts[row.gifts[0].key].donor_key: row.donor
+        for row in in_force
+        if gifts[row.gifts[0].key].party_id == row.party_id
+    }
     details |= last
-    for party in session.scalars(select(Party).where(Party.id.in_([key for key in details if isinstance(key, int)]))):
-        own = copy_fields(
-            DonorDetails,
-            party,
-            is_company=party.kind is PartyKind.ORGANISATION,
-            siren=party.siret[:9],
-            street=", ".join(filter(None, (party.building, party.street, party.locality))),
-            country=party.country or "FR",
-        )
-        details[party.id] = last.get(party.id, own) if own.list_missing_fields() else own
+    latest = {gift.party_id: gift for gift in gifts.values()}
+    donor_ids = [key for key in details if isinstance(key, int)]
+    child_ids = [gift.record_id for gift in latest.values() if gift.is_for_child]
+    parties = {party.id: party for party in session.scalars(select(Party).where(Party.id.in_(donor_ids + child_ids)))}
+    for party in (parties[id_] for id_ in donor_ids):
+        gift = latest.get(party.id)
+        own = _build_donor_details(party)
+        if own.list_missing_fields() and party.id in last:
+            own = last[party.id]
+        elif own.list_missing_fields() and gift and gift.record_id and gift.is_for_child:
+            # The address of a family is often on the child's record only.
+            own = replace(_build_donor_details(parties[gift.record_id]), name=own.name, email=own.email)
+        details[party.id] = replace(own, is_minor=gift is not None and is_minor(party.born_on, gift.given_on))
     return details
+
+
+def _build_donor_details(party: Party) -> DonorDetails:
+    return copy_fields(
+        DonorDetails,
+        party,
+        is_company=party.kind is PartyKind.ORGANISATION,
+        siren=party.siret[:9],
+        street=", ".join(filter(None, (party.building, party.street, party.locality))),
+        country=party.country or "FR",
+    )
 
 
 def load_entitlement(session: Session) -> EntitlementRow | None:
@@ -160,11 +198,15 @@ def load_entitlement(session: Session) -> EntitlementRow | None:
     if not (association.city and (association.street or association.locality)):
         missing |= {"street": association.street, "postcode": association.postcode, "city": association.city}
     if (stored := session.scalar(select(TaxEntitlement))) is not None:
-        return copy_fields(EntitlementRow, stored, purpose=association.purpose, missing=missing)
+        has_signature = find_signature(load_signatories(session), stored.signatory_name) is not None
+        return copy_fields(
+            EntitlementRow, stored, purpose=association.purpose, missing=missing, has_signature=has_signature
+        )
     signer = max(load_signatories(session), key=lambda row: row.is_default, default=None)
     return EntitlementRow(
         purpose=association.purpose,
         missing=missing,
+        has_signature=bool(signer and signer.signature),
         signatory_name=signer.name if signer else "",
         signatory_title=signer.title if signer else "",
     )
@@ -196,10 +238,13 @@ def load_gift_book(session: Session, today: date, year: int | None = None) -> Gi
     chosen = TransactionFilter(
         first_on=period.starts_on, last_on=period.ends_on, category_id=load_category_id(session, CategoryKey.GIFTS)
     )
-    transactions = [row for row in load_transaction_rows(session, chosen) if row.share]
+    entered = [row for row in load_transaction_rows(session, chosen) if row.share]
+    adults = PayingAdults(session)
+    transactions = [_put_under_donor(row, adults) for row in entered]
+    record_ids = {row.party_id: own.party_id for row, own in zip(transactions, entered, strict=True)}
     receipts, pending = load_receipt_rows(session, gifts=gifts), load_pending_gifts(session, gifts)
     details = load_donor_details(session, gifts, transactions, receipts)
-    donors = _build_donor_rows(details, transactions, pending.values(), period)
+    donors = _build_donor_rows(details, transactions, pending.values(), period, record_ids)
     in_force = {line.key: row for row in receipts if row.cancelled_on is None for line in row.gifts}
     days = {today, period.starts_on, *(day for _id, day in gifts), *(row.gifts[0].given_on for row in receipts)}
     listed_keys = {build_donor_key(row.party_id, row.name) for row in transactions}
@@ -217,6 +262,12 @@ def load_gift_book(session: Session, today: date, year: int | None = None) -> Gi
     )
 
 
+def _put_under_donor(row: TransactionRow, adults: PayingAdults) -> TransactionRow:
+    if (adult := adults.find(row.party_id, row.booked_on)) is None:
+        return row
+    return replace(row, party_id=adult.party_id, name=adult.name, search_key=search_key(adult.name, row.search_key))
+
+
 def _find_need(details: DonorDetails, pending: list[Gift]) -> ReceiptNeed:
     if not pending:
         return ReceiptNeed.NOTHING
@@ -228,6 +279,7 @@ def _build_donor_rows(
     transactions: Sequence[TransactionRow],
     pending: Collection[Gift],
     period: MembershipPeriod,
+    record_ids: Mapping[int | None, int | None],
 ) -> dict[DonorKey, DonorRow]:
     """Build the donors by name. The id of one who is no party is the opposite of the first transaction's."""
     given: defaultdict[DonorKey, list[TransactionRow]] = defaultdict(list)
@@ -240,6 +292,7 @@ def _build_donor_rows(
         key: DonorRow(
             id=key if isinstance(key, int) else -(given[key][-1].id if given[key] else waiting[key][0].transaction_id),
             party_id=key if isinstance(key, int) else None,
+            record_id=record_ids.get(key) if isinstance(key, int) else None,
             details=donor,
             count=sum(row.share > 0 for row in given[key]),
             total=sum((row.share for row in given[key]), ZERO),
@@ -274,6 +327,7 @@ def _build_gift_row(
         pending=gift,
         receipt=receipt,
         need=ReceiptNeed.CANCELLATION if receipt and receipt.must_be_cancelled else need,
+        is_waived=row.kind is TransactionKind.WAIVER,
         is_plain=len(row.splits) == 1 and row.payment_id is None and not row.is_cancelled,
         search_key=row.search_key,
     )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -9,6 +10,7 @@ from typing import NamedTuple
 
 from secretariat.core.postal_addresses import format_country_name
 from secretariat.core.text_normalization import name_key
+from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.gifts.rules import BeneficiaryQuality, ReceiptNeed
 from secretariat.features.ledger.rules import ZERO, PaymentMethod
@@ -22,7 +24,11 @@ def build_donor_key(party_id: int | None, name: str) -> DonorKey:
 
 
 class Gift(NamedTuple):
-    """Hold what remains given of a payment since a date, after any bounce, refund or reallocation."""
+    """Hold what remains given of a payment since a date, after any bounce, refund or reallocation.
+
+    ``party_id`` and ``name`` are the donor's. With ``is_for_child`` that is a guardian, and ``record_id`` is the
+    child whose record has the payment. ``is_waived`` means that the gift is an expense claim given up.
+    """
 
     transaction_id: int
     given_on: date
@@ -30,6 +36,13 @@ class Gift(NamedTuple):
     method: PaymentMethod
     party_id: int | None = None
     name: str = ""
+    record_id: int | None = None
+    is_for_child: bool = False
+    is_waived: bool = False
+
+    @property
+    def lacks_method(self) -> bool:
+        return self.method is PaymentMethod.UNKNOWN and not self.is_waived
 
     @property
     def key(self) -> tuple[int, date]:
@@ -53,6 +66,7 @@ class DonorDetails:
     city: str = ""
     country: str = "FR"
     email: str = ""
+    is_minor: bool = False  # and has no guardian, so the adult who paid must be asked for
 
     def list_missing_fields(self) -> list[str]:
         """List the empty fields that the cerfa form requires."""
@@ -78,6 +92,7 @@ class DonorRow:
 
     id: int
     party_id: int | None
+    record_id: int | None  # the member whose record holds the gifts: the donor, or a child of theirs
     details: DonorDetails
     count: int
     total: Decimal
@@ -103,6 +118,7 @@ class GiftRow:
     pending: Gift | None
     receipt: TaxReceiptRow | None
     need: ReceiptNeed
+    is_waived: bool
     is_plain: bool  # the whole transaction is this gift
     search_key: str
 
@@ -152,6 +168,7 @@ class EntitlementRow:
     decree: str = ""
     purpose: str
     missing: dict[str, str]
+    has_signature: bool = False
     signatory_name: str
     signatory_title: str
 
@@ -199,4 +216,9 @@ def list_pending_in(donor: DonorRow, year: int) -> list[Gift]:
 
 def is_ready_for_receipt(details: DonorDetails, gifts: list[Gift]) -> bool:
     """Return whether every required mention is known, so that nothing has to be asked."""
-    return not details.list_missing_fields() and all(gift.method is not PaymentMethod.UNKNOWN for gift in gifts)
+    return not (details.is_minor or details.list_missing_fields() or any(gift.lacks_method for gift in gifts))
+
+
+def find_signature(signatories: Iterable[SignatoryRow], name: str) -> bytes | None:
+    """Return the image of a person's signature, whatever the case and accents of the name."""
+    return next((row.signature for row in signatories if row.signature and name_key(row.name) == name_key(name)), None)

@@ -11,6 +11,13 @@ NOT_IN_NEW_CALEDONIA = N_(
     "New Caledonia has its own tax rules, so French tax receipts cannot be issued. Ask its tax office for its form."
 )
 
+GENERAL_INTEREST_WORDING = N_(
+    "Charity or body of general interest of a philanthropic, educational, scientific, social, humanitarian, sporting, "
+    "family or cultural character, or contributing to equality between women and men, to the promotion of the artistic "
+    "heritage, to the defence of the natural environment or to the spread of French culture, language and science"
+)
+"""The full wording of the cerfa forms (CGI art. 200, 1, b), which is too long for a list of choices."""
+
 
 class BeneficiaryQuality(TextChoices):
     """List the usual grounds on which an association may issue tax receipts (CGI art. 200 and 238 bis)."""

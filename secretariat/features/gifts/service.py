@@ -14,17 +14,21 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.core.postal_addresses import PostalAddress, format_address_lines
 from secretariat.core.progress import Progress
-from secretariat.core.text_normalization import collapse_spaces
+from secretariat.core.text_normalization import collapse_spaces, name_key
+from secretariat.db.attachments import read_attachment_file, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.letterhead_data import format_registered_address
+from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.association.queries import (
     load_association,
     load_association_detail,
     load_currency,
+    load_signatories,
     load_today,
     load_year_starting_in,
 )
+from secretariat.features.association.service import build_image_attachment
 from secretariat.features.gifts import queries
 from secretariat.features.gifts.commands import (
     CancelTaxReceipt,
@@ -41,17 +45,23 @@ from secretariat.features.gifts.rows import (
     GiftBook,
     ReceiptIssuer,
     TaxReceiptRow,
+    find_signature,
     is_ready_for_receipt,
     list_pending_in,
 )
-from secretariat.features.gifts.rules import NOT_IN_NEW_CALEDONIA, BeneficiaryQuality, TaxReceiptError
+from secretariat.features.gifts.rules import (
+    GENERAL_INTEREST_WORDING,
+    NOT_IN_NEW_CALEDONIA,
+    BeneficiaryQuality,
+    TaxReceiptError,
+)
 from secretariat.features.gifts.summaries import iter_todo_items
 from secretariat.features.gifts.templates import TAX_RECEIPT
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import is_of_payments
-from secretariat.features.ledger.rules import ZERO, CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules import ZERO, CategoryKey
 from secretariat.features.ledger.service import UNDO_PAYMENT, record_transaction
 from secretariat.features.mail.queries import load_messages_by_document
 from secretariat.features.mail.rows import Addressee, build_addressee, build_guest_recipient, find_already_sent_reason
@@ -95,6 +105,9 @@ class GiftsService(LetterServiceBase):
 
     def save_entitlement(self, command: SaveEntitlement) -> None:
         """Switch tax receipts on or off, and set what the next ones say. Raises ``TaxReceiptError`` outside France."""
+        image = build_image_attachment(
+            "signature", read_attachment_file(command.signature) if command.signature else None
+        )
         with self._store.write(N_("Settings of tax receipts saved")) as unit:
             if queries.load_entitlement(unit.session) is None:
                 raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
@@ -102,6 +115,8 @@ class GiftsService(LetterServiceBase):
             if stored_id is not None and command.version is None:
                 raise StaleRecordError
             unit.save(TaxEntitlement, stored_id, command)
+            if image is not None:
+                _find_or_add_signatory(unit, command).signature_digest = store_attachment(unit.session, **image)
             association = load_association(unit.session)
             association.purpose = command.purpose or association.purpose
             association.street = command.street or association.street
@@ -120,10 +135,7 @@ class GiftsService(LetterServiceBase):
             if len({(gift.donor_key, gift.given_on.year) for gift in gifts}) > 1:
                 raise TaxReceiptError(N_("A tax receipt covers the gifts of one donor in one calendar year."))
             gifts = [
-                gift._replace(method=command.method)
-                if command.method and gift.method is PaymentMethod.UNKNOWN
-                else gift
-                for gift in gifts
+                gift._replace(method=command.method) if command.method and gift.lacks_method else gift for gift in gifts
             ]
             if not is_ready_for_receipt(command, gifts):
                 raise ValidationError({"method": UserError(N_("This field is required."))})
@@ -177,12 +189,18 @@ class GiftsService(LetterServiceBase):
             people = sorted({reader.party_id: reader for reader in readers}.values(), key=lambda one: one.sort_key)
             sent = load_messages_by_document(session, [row.number for row in rows], today)
             currency = load_currency(session)
+            signatories = load_signatories(session)
 
             def to_addressee(reader: MemberAddressee) -> Addressee:
                 row, key = receipts[reader.party_id], reader.party_id if reader.party_id > 0 else reader.email
                 reason = find_already_sent_reason({key: sent[row.number]} if row.number in sent else {}, reader)
                 addressee = build_addressee(reader, format_money(row.amount, currency), reason)
-                return addressee if row.cancelled_on else replace(addressee, document_number=row.number)
+                if row.cancelled_on:
+                    return addressee
+                if find_signature(signatories, row.issuer.signatory_name) is None:
+                    # An unsigned receipt is void, so it can only leave on paper, signed by hand.
+                    addressee = replace(addressee, email="", channel=Channel.PAPER)
+                return replace(addressee, document_number=row.number)
 
             return TaxReceiptLetters(
                 **self._load_letter_fields(unit, TAX_RECEIPT, people),
@@ -196,6 +214,19 @@ class GiftsService(LetterServiceBase):
         """Write a receipt as a PDF, marked as such if it is cancelled. Raises ``NotFoundError``."""
         letters = self.prepare_receipts((receipt_id,))
         letters.write_pages(target, letters.addressees, (), progress)
+
+
+def _find_or_add_signatory(unit: WriteUnit, command: SaveEntitlement) -> AssociationSignatory:
+    """Return the signatory of the receipts; a new one does not sign the other letters."""
+    signatories = unit.session.scalars(select(AssociationSignatory)).all()
+    for signatory in signatories:
+        if name_key(signatory.name) == name_key(command.signatory_name):
+            return signatory
+    return unit.add(
+        AssociationSignatory(
+            name=command.signatory_name, title=command.signatory_title, position=len(signatories), is_default=False
+        )
+    )
 
 
 def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
@@ -212,6 +243,8 @@ def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
         raise TaxReceiptError(N_("A tax receipt gives the RNA number of the association. Add it in the settings."))
     if not association.purpose:
         raise TaxReceiptError(N_("A tax receipt gives the purpose of the association. Add it in the settings."))
+    is_general = entitlement.quality is BeneficiaryQuality.GENERAL_INTEREST
+    quality = _(GENERAL_INTEREST_WORDING if is_general else entitlement.quality.label)
     has_decree = entitlement.quality is BeneficiaryQuality.PUBLIC_UTILITY
     return copy_fields(
         ReceiptIssuer,
@@ -224,7 +257,7 @@ def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
             association.siret and f"SIREN\N{NO-BREAK SPACE}{association.siret[:9]}",
             association.rna and f"RNA\N{NO-BREAK SPACE}{association.rna}",
         ),
-        quality=join_details(_(entitlement.quality.label), entitlement.decree if has_decree else ""),
+        quality=join_details(quality, entitlement.decree if has_decree else ""),
     )
 
 

@@ -150,7 +150,7 @@ def _withdraw(unit: WriteUnit, transaction: Transaction) -> None:
     if not isinstance(transaction, Payment):
         on, is_reversal = transaction.paid_on, isinstance(transaction, Reversal)
         payment_id = transaction.payment_id
-        if isinstance(transaction, Refund) and (payment := unit.get(Payment, payment_id or 0)).cancelled_on:
+        if isinstance(transaction, Refund) and (payment := unit.get(Transaction, payment_id or 0)).cancelled_on:
             message = N_("The rest of payment {number} was reversed after this refund. Undo that first.")
             raise PaymentReversedError(message, number=payment.number)
         delete_transaction(unit, transaction)

@@ -21,7 +21,13 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency, parse_amount
 from secretariat.core.text_normalization import name_key
-from secretariat.features.ledger.commands import SaveAccount, SaveFinanceCategory, SaveTransaction, SplitDraft
+from secretariat.features.ledger.commands import (
+    RecordRefund,
+    SaveAccount,
+    SaveFinanceCategory,
+    SaveTransaction,
+    SplitDraft,
+)
 from secretariat.features.ledger.report_tables import (
     build_printed_tables,
     describe_basis,
@@ -68,7 +74,14 @@ def add_commands(commands: Any) -> None:
         parser.set_defaults(again=False)
         parser.add_argument("amount", metavar=_("AMOUNT"))
         parser.add_argument("--label", metavar="TEXT", default="")
-    for parser in (account, income, expense, transfer):
+    refund = add_command(
+        finance, "refund", record_refund, _("record the refund of an expense or a gift"), has_json=True
+    )
+    refund.add_argument("id", type=int, metavar="ID", help=_("the id of the transaction, as given by --json"))
+    refund.add_argument("amount", metavar=_("AMOUNT"))
+    refund.add_argument("--account", metavar="NAME", required=True)
+    refund.add_argument("--category", metavar="NAME")
+    for parser in (account, income, expense, transfer, refund):
         parser.add_argument("--on", metavar=_("DATE"), default="")
     report = add_command(finance, "report", print_report, _("show the financial report of a year"), has_json=True)
     report.add_argument(
@@ -170,11 +183,26 @@ def add_category(context: CommandContext, arguments: Any) -> None:
 
 def record_income_or_expense(context: CommandContext, arguments: Any) -> None:
     app, amount = context.app, _parse_positive_amount(context.app, arguments.amount)
-    # A category of the other side is allowed, as for a supplier's refund, but a namesake of this side comes first.
+    # A supplier's refund is an income in an expense category, but a namesake of the same side comes first.
     categories = sorted(app.ledger.categories(), key=lambda row: row.kind is not arguments.kind)
     category = find_by_name(categories, arguments.category)
+    if arguments.kind is CategoryKind.EXPENSE and category.kind is CategoryKind.INCOME:
+        message = N_("“{name}” is an income category. To give money back, use “finance refund”.")
+        raise UserError(message, name=category.name)
     split = SplitDraft(amount if arguments.kind is CategoryKind.INCOME else -amount, category_id=category.id)
     _save_transaction(app, arguments, arguments.account, split)
+
+
+def record_refund(context: CommandContext, arguments: Any) -> None:
+    app = context.app
+    command = RecordRefund(
+        transaction_id=arguments.id,
+        category_id=find_by_name(app.ledger.categories(), arguments.category).id if arguments.category else None,
+        amount=_parse_positive_amount(app, arguments.amount),
+        refunded_on=_parse_day(app, arguments.on),
+        account_id=find_by_name(app.ledger.accounts(), arguments.account).id,
+    )
+    _echo_saved(arguments, app.ledger.record_refund(command), _("Transaction recorded"))
 
 
 def record_transfer(context: CommandContext, arguments: Any) -> None:

@@ -94,7 +94,7 @@ def _check_ledger_number(check: FieldValidator, number: str, first_digit: str) -
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReceiptFile:
-    """Hold a file to keep with a transaction; one without content removes the current file."""
+    """Hold a file to keep with a transaction or a claim; one without content removes the current file."""
 
     name: str = ""
     content: bytes = b""
@@ -153,6 +153,7 @@ class SaveReceivable:
     party_id: int | None = None
     counterparty: str = ""
     event_id: int | None = None
+    receipt: ReceiptFile | None = None  # None keeps the current file
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -174,3 +175,33 @@ class SaveTreasurerComment:
     year: int
     text: str
     over: str | None = None  # the text as displayed, to detect concurrent changes
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordRefund:
+    """Record that an expense came back, or that an income such as a gift went back; ``amount`` is positive.
+
+    ``category_id`` chooses the part of a transaction that has several.
+    """
+
+    transaction_id: int
+    category_id: int | None = None
+    amount: Decimal
+    refunded_on: date
+    account_id: int
+    cheque_number: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        if self.amount <= 0:
+            check.add_error("amount", N_("Enter an amount above zero."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WaiveClaim:
+    """Record that a volunteer gives the association what is left of the expense claim ``id``."""
+
+    id: int
+    version: int | None = None
+    paid_on: date

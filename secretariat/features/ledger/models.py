@@ -148,6 +148,8 @@ class Receivable(Record):
     # An upgrade clears this on a due paid before its season in a locked period, so that its entries stay as they were.
     allows_advance: Mapped[bool] = mapped_column(default=True)
     bracket: Mapped[str] = mapped_column(default="")  # the headcount bracket of a due
+    receipt_name: Mapped[str] = mapped_column(default="")
+    receipt_digest: Mapped[str | None] = mapped_column(default=None)
 
 
 class TicketReceivable(Receivable):
@@ -316,7 +318,7 @@ class DepositSlip(Transaction):
 
 
 class Refund(Transaction):
-    """Store that part of a payment was paid back; the payment itself stands."""
+    """Store that some or all of a credit or an income was paid back; the transaction that brought it stands."""
 
     __identity__ = TransactionKind.REFUND
 
@@ -331,6 +333,12 @@ class Reallocation(Transaction):
     """Store that part of a payment pays something else from a date on. It has no account and its amount is zero."""
 
     __identity__ = TransactionKind.REALLOCATION
+
+
+class ClaimWaiver(Transaction):
+    """Store that a creditor gave up a claim, which is settled by a gift. It has no account and its amount is zero."""
+
+    __identity__ = TransactionKind.WAIVER
 
 
 class MemoTransaction(Transaction):
@@ -382,9 +390,13 @@ PERSONAL_DATA_SPECS = (
             pseudonym_column(Receivable.counterparty),
             erased_column(Receivable.reason, N_("Reason")),
             kept_column(Receivable.cancelled_on, N_("Cancelled on")),
+            kept_column(Receivable.receipt_name),
+            kept_column(Receivable.receipt_digest),
         ),
         whose=(Receivable.party_id,),
         known_by=(Receivable.counterparty,),
+        file=Receivable.receipt_digest,
+        dated=Receivable.called_on,
     ),
     PersonalDataSpec(
         ReceivableAdjustment,

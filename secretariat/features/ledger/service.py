@@ -17,7 +17,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount
 from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import load_attachment_content, store_attachment
@@ -36,11 +36,14 @@ from secretariat.features.association.queries import (
 from secretariat.features.ledger.bank_matches import release_lines
 from secretariat.features.ledger.commands import (
     ReceiptFile,
+    RecordRefund,
     SaveAccount,
     SaveFinanceCategory,
     SaveReceivable,
     SaveTransaction,
     SaveTreasurerComment,
+    SplitDraft,
+    WaiveClaim,
     clean_cheque_number,
 )
 from secretariat.features.ledger.conversion_notes import load_conversion_notes
@@ -48,11 +51,13 @@ from secretariat.features.ledger.duplicates import check_new_cheques
 from secretariat.features.ledger.models import (
     Account,
     Budget,
+    ClaimWaiver,
     ConversionNote,
     FinanceCategory,
     Payment,
     Receivable,
     ReceivableAdjustment,
+    Refund,
     Split,
     Transaction,
     TreasurerComment,
@@ -60,11 +65,17 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.mutations import (
     add_account,
     add_receivable,
+    add_transaction,
     delete_transaction,
     replace_splits,
     reverse_payment,
 )
-from secretariat.features.ledger.queries.accounts import load_account_id_for, load_account_rows, load_category_rows
+from secretariat.features.ledger.queries.accounts import (
+    load_account_id_for,
+    load_account_rows,
+    load_category_id,
+    load_category_rows,
+)
 from secretariat.features.ledger.queries.entries import load_accounting_basis
 from secretariat.features.ledger.queries.financial_report import load_book_years, load_financial_report
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
@@ -72,6 +83,8 @@ from secretariat.features.ledger.queries.receivable_balances import load_amount_
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.queries.transactions import count_unbalanced_transactions, load_transaction_rows
 from secretariat.features.ledger.receiving import receive_money
+from secretariat.features.ledger.refunds import check_refund_amount, refund_income
+from secretariat.features.ledger.rows import TransactionFilter
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules import (
     EDITABLE_KINDS,
@@ -80,6 +93,7 @@ from secretariat.features.ledger.rules import (
     AccountingBasis,
     AccountKind,
     AdjustmentKind,
+    CategoryKey,
     CategoryKind,
     PaymentMethod,
     ReceivableKind,
@@ -91,6 +105,7 @@ if TYPE_CHECKING:
 UNDO_PAYMENT = "finance.cancel_payment"
 _RETENTION_YEARS = 10  # accounts are kept that long, so an earlier date is a typo
 _SUNDRY_NUMBERS = {CategoryKind.INCOME: 758000, CategoryKind.EXPENSE: 658000}
+_REFUND_METHODS = {AccountKind.CASH: PaymentMethod.CASH, AccountKind.CHEQUES: PaymentMethod.CHEQUE}
 _REQUIRED_KINDS = (AccountKind.BANK, AccountKind.CASH, AccountKind.CHEQUES)
 
 
@@ -188,6 +203,16 @@ class LedgerService(BaseService):
                 unit.set_undo_handler(UNDO_PAYMENT, id=transaction.id)
             return transaction.id
 
+    def record_refund(self, command: RecordRefund) -> int:
+        """Record the refund of an expense or an income in its category, and return its id. Raises ``UserError``."""
+        with self._store.write("") as unit:
+            refund = _record_refund(unit, command)
+            amount = format_money(command.amount, load_currency(unit.session))
+            unit.label(N_("Refund of {amount} recorded"), amount=amount)
+            if refund.number:
+                unit.set_undo_handler(UNDO_PAYMENT, id=refund.id)
+            return refund.id
+
     def delete_transactions(self, transaction_ids: Collection[int]) -> None:
         """Delete transactions, all or none; a numbered payment is cancelled instead. Raises ``NotEditableError``."""
         with self._store.write(N_("Transaction deleted")) as unit:
@@ -214,17 +239,18 @@ class LedgerService(BaseService):
                 for side in splits or (transaction,):
                     side.is_cleared = is_cleared
 
-    def attach_receipt(self, transaction_id: int, receipt: ReceiptFile) -> None:
-        """Keep a file with a transaction, or remove it; this is allowed in a locked period."""
+    def attach_receipt(self, record_id: int, receipt: ReceiptFile, *, is_receivable: bool = False) -> None:
+        """Keep a file with a transaction or a receivable, or remove it; this is allowed in a locked period."""
         with self._store.write(N_("Receipt attached") if receipt.content else N_("Receipt removed")) as unit:
-            set_receipt(unit, unit.get(Transaction, transaction_id), receipt)
+            record = unit.get(Receivable, record_id) if is_receivable else unit.get(Transaction, record_id)
+            set_receipt(unit, record, receipt)
 
-    def receipt(self, transaction_id: int) -> ReceiptFile:
-        """Load the file kept with a transaction. Raises ``NotFoundError``."""
+    def receipt(self, record_id: int, *, is_receivable: bool = False) -> ReceiptFile:
+        """Load the file kept with a transaction or a receivable. Raises ``NotFoundError``."""
         with self._store.read() as unit:
-            transaction = unit.get(Transaction, transaction_id)
-            content = load_attachment_content(unit.session, transaction.receipt_digest or "")
-            return ReceiptFile(name=transaction.receipt_name, content=content)
+            record = unit.get(Receivable, record_id) if is_receivable else unit.get(Transaction, record_id)
+            content = load_attachment_content(unit.session, record.receipt_digest or "")
+            return ReceiptFile(name=record.receipt_name, content=content)
 
     def save_receivable(self, command: SaveReceivable) -> int:
         """Record or correct a sale, a promise, a bill or an expense claim, and return its id.
@@ -249,7 +275,30 @@ class LedgerService(BaseService):
             )
             receivable.called_on = receivable.starts_on = receivable.ends_on = command.called_on
             receivable.due_on = command.due_on or command.called_on
+            if command.receipt is not None:
+                set_receipt(unit, receivable, command.receipt)
             return receivable.id or add_receivable(unit, receivable, "REC" if amount > 0 else "DEP").id
+
+    def waive_claim(self, command: WaiveClaim) -> int:
+        """Settle what is left of a claim by a gift, and return the transaction's id. Raises ``UserError``."""
+        with self._store.write("") as unit:
+            unit.session.execute(select(Receivable.id).where(Receivable.id == command.id).with_for_update())
+            claim = unit.load(Receivable, command.id, command.version)
+            amount, paid = load_amount_and_paid(unit.session, claim.id)
+            given = paid - amount
+            if claim.cancelled_on or amount >= 0 or given <= 0:
+                raise NotEditableError(N_("Nothing is left to pay on {reference}."), reference=claim.reference)
+            _check_date(command.paid_on, self._today(unit), "paid_on", earliest=claim.called_on)
+            unit.label(N_("Expenses waived: {subject}"), subject=claim.description)
+            waiver = ClaimWaiver(
+                paid_on=command.paid_on,
+                amount=ZERO,
+                description=claim.description,
+                party_id=claim.party_id,
+                payer=claim.counterparty,
+            )
+            gift = SplitDraft(given, category_id=load_category_id(unit.session, CategoryKey.GIFTS))
+            return add_transaction(unit, waiver, [SplitDraft(-given, claim.id), gift]).id
 
     def cancel_receivable(self, receivable_id: int) -> None:
         """Give up from today what is left of a sale, a promise, a bill or a claim. Raises ``NotEditableError``."""
@@ -391,9 +440,56 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
     return transaction
 
 
+def _record_refund(unit: WriteUnit, command: RecordRefund) -> Transaction:
+    rows = load_transaction_rows(unit.session, TransactionFilter(ids=(command.transaction_id,)))
+    parts = [part for row in rows for part in row.refundable_splits if command.category_id in (None, part.category_id)]
+    if not parts:
+        raise NotEditableError(N_("This transaction has no expense or gift to refund."))
+    if len({part.category_id for part in parts}) > 1:
+        raise ValidationError({"category_id": UserError(N_("Choose a category."))})
+    original = rows[0]
+    _check_date(command.refunded_on, load_today(unit), "refunded_on", earliest=original.booked_on)
+    amount = _check_amount(unit, "amount", command.amount)
+    split = SplitDraft(amount, category_id=parts[0].category_id, event_id=parts[0].event_id)
+    method = _REFUND_METHODS.get(unit.get(Account, command.account_id).kind, PaymentMethod.TRANSFER)
+    if parts[0].amount > 0:
+        if method is PaymentMethod.CHEQUE:
+            raise ValidationError({"account_id": UserError(N_("Choose the account from which the money was paid."))})
+        refund = Refund(
+            payment_id=original.payment_id or original.id,
+            account_id=command.account_id,
+            paid_on=command.refunded_on,
+            method=method,
+        )
+        return refund_income(unit, refund, split._replace(amount=-amount))
+    # What a supplier pays back is money received like any other: its cheque goes on a slip, and may bounce.
+    check_refund_amount(unit.session, amount, -sum((part.amount for part in parts), ZERO))
+    label = original.description if original.description != original.name else parts[0].destination
+    payer = original.name or (label if method is PaymentMethod.CHEQUE else "")
+    received = SaveTransaction(
+        paid_on=command.refunded_on,
+        splits=(split,),
+        account_id=command.account_id,
+        description=_("Refund: {subject}", subject=label),
+        party_id=original.party_id,
+        payer="" if original.party_id else payer,
+        method=method,
+        cheque_number=command.cheque_number if method is PaymentMethod.CHEQUE else "",
+    )
+    return record_transaction(unit, received)
+
+
 def withdraw_transaction(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     """Delete the transaction ``values["id"]``, or cancel it if it is numbered. Raises ``NotEditableError``."""
-    transaction = _load_editable_transaction(unit, values["id"])
+    transaction = unit.get(Transaction, values["id"])
+    if isinstance(transaction, Refund):
+        payment = unit.get(Transaction, transaction.payment_id or 0)
+        if payment.cancelled_on is not None:
+            message = N_("The rest of payment {number} has since been reversed. Undo that first.")
+            raise NotEditableError(message, number=payment.number)
+        unit.touch(payment)
+    elif not isinstance(transaction, ClaimWaiver):
+        transaction = _load_editable_transaction(unit, transaction.id)
     if isinstance(transaction, Payment):
         reverse_payment(unit, transaction, _("Entered by mistake"), load_today(unit))
     else:
@@ -436,6 +532,9 @@ def _load_editable_transaction(unit: WriteUnit, transaction_id: int, version: in
             N_("This cheque is on the deposit slip {number}. First undo that slip."),
             number=unit.get(Transaction, transaction.slip_id).number,
         )
+    if refunded_on := unit.session.scalar(select(Refund.paid_on).filter_by(payment_id=transaction_id).limit(1)):
+        message = N_("This transaction was refunded on {date}. Delete that refund first.")
+        raise NotEditableError(message, date=format_short_date(refunded_on))
     is_followed = unit.session.scalar(select(Transaction.id).where(Transaction.payment_id == transaction_id).limit(1))
     if is_followed or transaction.cancelled_on or transaction.kind not in EDITABLE_KINDS:
         raise NotEditableError(N_("This transaction belongs to a payment. Change it in Dues › Payments."))
@@ -473,12 +572,13 @@ def _check_not_overpaid(unit: WriteUnit, command: SaveTransaction) -> None:
             raise ValidationError({"amount": UserError(message, amount=left, reference=receivable.reference)})
 
 
-def set_receipt(unit: WriteUnit, transaction: Transaction, receipt: ReceiptFile) -> None:
+def set_receipt(unit: WriteUnit, record: Transaction | Receivable, receipt: ReceiptFile) -> None:
     media_type = mimetypes.guess_type(receipt.name)[0] or "application/octet-stream"
     digest = None
     if receipt.content:
         digest = store_attachment(unit.session, receipt.content, file_name=receipt.name, media_type=media_type)
-    transaction.receipt_name, transaction.receipt_digest = receipt.name if digest else "", digest
+    record.receipt_name = receipt.name if digest else ""
+    record.receipt_digest = digest
 
 
 def _check_amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:
@@ -488,7 +588,9 @@ def _check_amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:
         raise ValidationError({field: error}) from error
 
 
-def _check_date(day: date, today: date, field: str) -> None:
+def _check_date(day: date, today: date, field: str, earliest: date = date.min) -> None:
+    if day < earliest:
+        raise ValidationError({field: UserError(N_("Enter {date} or a later date."), date=format_short_date(earliest))})
     if day > today:
         raise ValidationError(
             {field: UserError(N_("This date is in the future. Record the payment once it has been made."))}

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+from PySide6.QtWidgets import QBoxLayout
+
 from secretariat.core.i18n import _
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu, popup_under_button
@@ -23,6 +25,8 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.layout_containers import Inspector, Panel, SidePanelSection
+
+_MARGIN = 16
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,9 +51,12 @@ class RecordInspector(Inspector):
             button("", on=lambda: self._actions[1][1]()),
         )
         self.more = icon_button("more", _("Other actions"), kind="secondary", on=self._show_other_actions)
-        top = Panel("surface", margins=(16, 2, 16, 12), spacing=10)
+        self._button_layout = row(*self.buttons)
+        top = Panel("surface", margins=(_MARGIN, 2, _MARGIN, 12), spacing=10)
         top.add(
-            column(self.title, self._subtitle, spacing=2), row(self.state, None), row(*self.buttons, None, self.more)
+            column(self.title, self._subtitle, spacing=2),
+            row(self.state, None),
+            row(self._button_layout, None, self.more),
         )
         self._sections, body = column(spacing=12), SidePanelSection()
         body.add(self._sections)
@@ -69,12 +76,22 @@ class RecordInspector(Inspector):
             action_button.setEnabled(bool(condition))
         for position, action_button in enumerate((*self.buttons, self.more)):
             set_shown(action_button, position < len(actions))
+        self._stack_wide_buttons()
         clear_layout(self._sections)
         for heading, text in summary.sections.items():
             if text:
                 section = column(label(heading, "strong"), label(text, wrap=True), spacing=2)
                 self._sections.addWidget(wrap_layout(section))
         show_added_widgets(self._sections)
+
+    def _stack_wide_buttons(self) -> None:
+        """Put the second button under the first if the panel cannot hold them side by side."""
+        widths = [shown.sizeHint().width() for shown in (*self.buttons, self.more)[: len(self._actions)]]
+        needed = sum(widths) + (len(widths) - 1) * self._button_layout.spacing() + 2 * _MARGIN
+        directions = QBoxLayout.Direction
+        self._button_layout.setDirection(
+            directions.TopToBottom if needed > SIDE_PANEL_WIDTH else directions.LeftToRight
+        )
 
     def _show_other_actions(self) -> None:
         popup_under_button(build_grouped_menu(self, self._actions[len(self.buttons) :]), self.more)

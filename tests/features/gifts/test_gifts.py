@@ -6,23 +6,36 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from io import BytesIO
+from pathlib import Path
 from typing import Any
 
 import pytest
+from PIL import Image
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.errors import ValidationError
+from secretariat.core.errors import UserError, ValidationError
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
+from secretariat.features.closing.queries.period_lists import list_period_receipts
 from secretariat.features.dues.commands import CancelPayment
 from secretariat.features.gifts.commands import CancelTaxReceipt
 from secretariat.features.gifts.rules import ReceiptNeed, TaxReceiptError
 from secretariat.features.gifts.service import GiftsService
-from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.commands import (
+    ReceiptFile,
+    RecordRefund,
+    SaveReceivable,
+    SaveTransaction,
+    SplitDraft,
+    WaiveClaim,
+)
 from secretariat.features.ledger.mutations import move_amounts
-from secretariat.features.ledger.rules import AccountKind, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rows import ReceivableFilter
+from secretariat.features.ledger.rules import AccountingBasis, AccountKind, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.members.commands import NewGuardian
 from secretariat.features.members.rules import Channel
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.accounting_sample import pay, set_clock_date
@@ -127,7 +140,8 @@ def test_the_receipt_of_a_person_has_every_mention_as_issued(app: Application, g
         "8, place des Ateliers",
         "RNA W632001234",
         "Enseigner le chant choral",
-        "intérêt général",
+        "intérêt général ayant un caractère philanthropique",
+        "connaissances scientifiques françaises",
         "Ombeline Dratzkow, 4, rue des Lilas, 79000 Niort",
         "480,50 € (quatre cent quatre-vingts euros et cinquante centimes)",
         "12/03/2027",
@@ -233,11 +247,17 @@ def test_the_declaration_is_recalled_until_it_is_marked(
     assert not gifts.todo_items()
 
 
-def test_a_receipt_is_attached_to_an_email_or_else_posted(app: Application, gifts: GiftsService) -> None:
+def test_only_a_signed_receipt_is_attached_to_an_email(app: Application, gifts: GiftsService, tmp_path: Path) -> None:
     ids = [
         issue(app, give(app, "50"), email="od@ailleurs.example"),
         issue(app, give(app, "9", payer="Pim Zwolle"), name="Pim Zwolle"),
     ]
+    unsigned = gifts.prepare_receipts(ids)
+    assert {(one.channel, one.email) for one in unsigned.addressees} == {(Channel.PAPER, "")}
+    assert unsigned.format_status(unsigned.addressees) == ("À imprimer et à signer à la main", "warn")
+    Image.new("RGB", (180, 60), "navy").save(tmp_path / "signature.png")
+    confirm_entitlement(app, tmp_path / "signature.png")
+    assert "Signature" not in read_receipt(gifts, ids[0])
     letters = gifts.prepare_receipts(ids)
     assert [(one.channel, one.exclusion_reason) for one in letters.addressees] == [
         (Channel.EMAIL, None),
@@ -272,3 +292,73 @@ def test_a_donor_without_a_record_is_erased_except_from_a_recent_receipt(
     set_clock_date(clock, date(2038, 1, 1))
     app.privacy.anonymise([find_person(app, DONOR).id])
     assert not find_values_in_tables(app, ("Dratzkow",))
+
+
+@pytest.mark.parametrize("method", [PaymentMethod.TRANSFER, PaymentMethod.CHEQUE])
+def test_a_refund_flags_the_receipt_until_it_is_deleted(
+    app: Application, gifts: GiftsService, method: PaymentMethod
+) -> None:
+    gift = give(app, "50", method=method)
+    issue(app, gift)
+    command = RecordRefund(transaction_id=gift, amount=Decimal(30), refunded_on=app.today, account_id=1)
+    refund_id = app.ledger.record_refund(command)
+    assert (gifts.book().total, gifts.receipts()[0].must_be_cancelled) == (20, True)
+    with pytest.raises(ValidationError, match="dépasser 20,00"):
+        app.ledger.record_refund(command)
+    with pytest.raises(ValidationError, match="ultérieure"):
+        app.ledger.record_refund(replace(command, refunded_on=date(2026, 1, 1)))
+    with pytest.raises(UserError, match="ni dépense ni don"):
+        app.ledger.record_refund(replace(command, transaction_id=refund_id))
+    with pytest.raises(UserError, match="a été remboursée"):
+        app.ledger.delete_transactions([gift])
+    app.ledger.delete_transactions([refund_id])
+    assert (gifts.book().total, gifts.receipts()[0].must_be_cancelled) == (50, False)
+
+
+def test_the_receipt_of_a_childs_gift_names_the_guardian_of_that_time(app: Application, gifts: GiftsService) -> None:
+    child = add_person_member(app, "Léa", "Belloir", born_on=date(2017, 1, 1), **ADDRESS)
+    gift = give(app, "50", party_id=child, method=PaymentMethod.CASH)
+    assert [donor.need for donor in gifts.book().donors] == [ReceiptNeed.DETAILS]
+    app.members.set_guardian(child, NewGuardian(first_name="Claire", last_name="Aubrac"))
+    (receipt_id,) = gifts.issue_yearly_receipts(2027)
+    text = read_receipt(gifts, receipt_id)
+    assert flat("Donateur Claire Aubrac, 4, rue des Lilas") in text
+    assert "Léa" not in text
+    app.members.set_guardian(child, NewGuardian(first_name="Marc", last_name="Belloir"))
+    assert [row.need for row in gifts.book().gifts] == [ReceiptNeed.NOTHING]
+    split = SplitDraft(Decimal(50), category_id=find_category_id(app, CategoryKey.GIFTS))
+    with pytest.raises(TaxReceiptError, match="RF-2027-0001"):
+        app.ledger.save_transaction(
+            SaveTransaction(id=gift, paid_on=app.today, splits=(split,), payer=DONOR, method=PaymentMethod.CASH)
+        )
+
+
+def test_a_waived_claim_is_an_expense_and_a_gift_whose_receipt_says_so(app: Application, gifts: GiftsService) -> None:
+    claim = SaveReceivable(
+        called_on=app.today,
+        amount=Decimal(-36),
+        category_id=find_category_id(app, CategoryKey.TRAVEL),
+        description="Essence",
+        counterparty=DONOR,
+        receipt=ReceiptFile(name="ticket.jpg", content=b"scan"),
+    )
+    command = WaiveClaim(id=app.ledger.save_receivable(claim), paid_on=app.today)
+    waiver_id = app.ledger.waive_claim(command)
+    with pytest.raises(UserError, match="rien à payer"):
+        app.ledger.waive_claim(command)
+    for basis in AccountingBasis:
+        report = app.ledger.report(basis=basis)
+        assert (report.income, report.expenses, report.to_pay) == (36, 36, 0)
+    assert not any(row.balance for row in app.ledger.accounts())
+    with app.store.read() as unit:
+        exported = list_period_receipts(unit.session, AccountingPeriod(app.today, app.today))
+    assert [(row.piece, row.file_name) for row in exported] == [("DEP-2027-0001", "ticket.jpg")]
+    receipt_id = issue(app, waiver_id)
+    text = read_receipt(gifts, receipt_id)
+    assert flat("Frais engagés par les bénévoles, dont ils renoncent expressément au remboursement") in text
+    assert "numéraire" not in text
+    with pytest.raises(TaxReceiptError, match="RF-2027-0001"):
+        app.ledger.delete_transactions([waiver_id])
+    gifts.cancel_receipt(CancelTaxReceipt(id=receipt_id, reason="Erreur"))
+    app.ledger.delete_transactions([waiver_id])
+    assert [row.balance for row in app.ledger.receivables(ReceivableFilter())] == [-36]

@@ -21,3 +21,7 @@ def test_an_income_of_the_category_is_listed_and_nothing_is_to_declare(run: Run,
     assert "rien à déclarer" in run("--db", file, "gifts", "declaration").out
     declaration = json.loads(run("--db", file, "gifts", "declaration", "--year", "2026", "--json").out)
     assert (declaration["count"], declaration["deadline"]) == (0, "2027-05-04")
+    assert "finance refund" in run("--db", file, "finance", "expense", *income[1:]).err
+    refund = ("refund", str(listed["gifts"][0]["id"]), "15", "--account", "Banque", "--on", "2025-04-01")
+    assert run("--db", file, "finance", *refund).code == 0
+    assert "45,00" in run("--db", file, "gifts", "list", "--year", "2025").out

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 from decimal import Decimal
+from pathlib import Path
 from typing import Any
 
 from secretariat.application import Application
@@ -17,13 +18,16 @@ DONOR = "Ombeline Dratzkow"
 ADDRESS: dict[str, Any] = {"street": "4, rue des Lilas", "postcode": "79000", "city": "Niort"}
 
 
-def confirm_entitlement(app: Application) -> None:
+def confirm_entitlement(app: Application, signature: Path | None = None) -> None:
     """Give the association all that a tax receipt says about it."""
     with app.store.write("Registered") as unit:
         association = unit.get(Association, 1)
         association.rna, association.street = "W632001234", "8, place des Ateliers"
         association.postcode, association.city = "63000", "Clermont-Ferrand"
+    stored = app.service(GiftsService).book().entitlement
     command = SaveEntitlement(
+        version=stored.version if stored else None,
+        signature=signature,
         is_confirmed=True,
         quality=BeneficiaryQuality.GENERAL_INTEREST,
         purpose="Enseigner le chant choral",

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
@@ -12,11 +13,15 @@ from secretariat import bootstrap
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import Route
 from secretariat.core.workstation_settings import Settings
+from secretariat.features.accounts_tab.transaction_routes import ReceivablesRoute
 from secretariat.features.accounts_tab.ui.transactions_page import TransactionsPage
+from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.routes import TransactionsRoute
+from secretariat.features.ledger.rules import CategoryKey
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.club import create_club
+from tests.helpers.services.other_money import find_category_id
 from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.treasurer_driver import cells, labels, morning, simplify_amounts
@@ -31,6 +36,27 @@ def show_book(window: MainWindow, route: Route | None = None) -> TransactionsPag
     page = window.current_page()
     assert isinstance(page, TransactionsPage)
     return page
+
+
+def open_refund_form(window: MainWindow) -> None:
+    shown = show_book(window).transactions
+    shown.start_refund(
+        next(line.transaction for line in shown.rows if line.expense > 0 and line.transaction.refundable_splits)
+    )
+
+
+def open_waiver_form(window: MainWindow) -> None:
+    app = window.context.opened
+    shown = show_book(window, ReceivablesRoute()).receivables
+    if not any(row.description == "Péage" for row in shown.rows):
+        travel_id = find_category_id(app, CategoryKey.TRAVEL)
+        app.ledger.save_receivable(
+            SaveReceivable(
+                called_on=app.today, amount=Decimal(-9), category_id=travel_id, description="Péage", counterparty="Paul"
+            )
+        )
+        settle(window)
+    shown.start_waiver(next(row for row in shown.rows if row.description == "Péage"))
 
 
 class BookDriver:
@@ -80,6 +106,9 @@ class BookDriver:
         """Open a form, fill it and save it, which must succeed."""
         self.click(button)
         self.save(**texts)
+        if button is self.page.expense_button:  # its form starts again, empty
+            assert self.form.value("amount") is None, labels(self.form)
+            self.hands.press("Esc")
         panel = self.page.current_list.pane.form()
         assert panel is None, labels(panel)
 

@@ -24,7 +24,9 @@ from secretariat.features.accounts_tab.transaction_routes import (
 from secretariat.features.accounts_tab.ui.accountant_page import AccountingExportView, open_unlock_dialog
 from secretariat.features.accounts_tab.ui.accounts_and_categories import AccountsList, FinanceCategoriesList
 from secretariat.features.accounts_tab.ui.transaction_forms import (
+    ClaimWaiverForm,
     ReceivableForm,
+    RefundForm,
     TransactionForm,
     TransferForm,
     ask_new_category,
@@ -132,6 +134,7 @@ from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 from tests.helpers.ui import project_forms as projects
 from tests.helpers.ui import registration_forms
+from tests.helpers.ui.book_driver import open_refund_form, open_waiver_form
 from tests.helpers.ui.forms import (
     FormBuilder,
     WindowAction,
@@ -485,6 +488,8 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "accounts": [
         (TransactionForm, lambda window: window.go_to(NewTransactionRoute())),
         (TransferForm, lambda window: window.go_to(NewTransactionRoute(kind=None))),
+        (RefundForm, open_refund_form),
+        (ClaimWaiverForm, open_waiver_form),
         (ReceivableForm, lambda window: window.go_to(NewReceivableRoute())),
     ],
     "accounts, lists": [

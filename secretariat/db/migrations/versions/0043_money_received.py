@@ -8,6 +8,7 @@ down_revision = "0042"
 
 
 def upgrade() -> None:
+    _add_claim_receipts_and_gift_natures()
     _keep_locked_openings()
     _add_event_costs_category()
     _add_report_comments()
@@ -36,6 +37,13 @@ def _add_invoice_items() -> None:
     op.drop_index("ix_invoice_receivable_id", "invoice")
     with op.batch_alter_table("invoice", table_kwargs={"sqlite_autoincrement": True}) as batch:
         batch.drop_column("receivable_id")
+
+
+def _add_claim_receipts_and_gift_natures() -> None:
+    op.add_column("due", sa.Column("receipt_name", sa.String(), nullable=False, server_default=""))
+    op.add_column("due", sa.Column("receipt_digest", sa.String()))
+    for name in ("is_waived", "is_for_child"):
+        op.add_column("tax_receipt_line", sa.Column(name, sa.Boolean(), nullable=False, server_default=sa.false()))
 
 
 def _keep_locked_openings() -> None:

@@ -4,17 +4,26 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from decimal import Decimal
+from functools import partial
+from pathlib import Path
 from typing import Protocol, TypeVar
 
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
+from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
-from secretariat.features.accounts_tab.transaction_list import TransactionListService
+from secretariat.features.accounts_tab.transaction_list import TransactionListService, read_receipt_file
 from secretariat.features.accounts_tab.transaction_rows import BookChoices, BookOverview
 from secretariat.features.accounts_tab.ui.transaction_forms import FormSetting
-from secretariat.features.ledger.rows import ReceivableRow
+from secretariat.features.ledger.commands import ReceiptFile
+from secretariat.features.ledger.rows import ReceivableRow, TransactionRow
 from secretariat.features.ledger.rules import CategoryKind
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.list_page import ListedRow, ListPage
+from secretariat.ui.kit.menus import MenuItem
+from secretariat.ui.open_external import open_file, write_temporary_copy
+from secretariat.ui.permissions import needs
 
 R = TypeVar("R", bound=ListedRow)
 
@@ -55,3 +64,30 @@ class BookList(ListPage[R]):
 
     def format_amount(self, amount: Decimal) -> str:
         return format_money(amount, self.host.book.currency)
+
+    def list_receipt_actions(self, row: TransactionRow | ReceivableRow) -> list[MenuItem]:
+        if not row.receipt_name:
+            return [(_("Attach a receipt"), partial(self._choose_receipt, row), self.permission)]
+        return [
+            (_("Open the receipt"), partial(self._open_receipt, row), True),
+            (_("Remove the receipt"), partial(self._attach, row, ReceiptFile), self.permission),
+        ]
+
+    @needs(Permission.MONEY)
+    def _choose_receipt(self, row: TransactionRow | ReceivableRow) -> None:
+        if path := self.context.ask_open(self, _("Attach a receipt")):
+            self._attach(row, partial(read_receipt_file, path))
+
+    @needs(Permission.MONEY)
+    def _attach(self, row: TransactionRow | ReceivableRow, read: Callable[[], ReceiptFile]) -> None:
+        attach = partial(self.context.opened.ledger.attach_receipt, is_receivable=isinstance(row, ReceivableRow))
+        act(self.context, lambda _progress: attach(row.id, read()), owner=self)
+
+    def _open_receipt(self, row: TransactionRow | ReceivableRow) -> None:
+        ledger = self.context.opened.ledger
+
+        def copy(_progress: Progress) -> Path:
+            receipt = ledger.receipt(row.id, is_receivable=isinstance(row, ReceivableRow))
+            return write_temporary_copy(receipt.name, receipt.content)
+
+        act(self.context, copy, on_done=partial(open_file, self.context), owner=self)

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from decimal import Decimal
 from functools import partial
+from pathlib import Path
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
@@ -12,9 +14,11 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import EventRoute, Route
+from secretariat.features.accounts_tab.transaction_list import read_receipt_file
 from secretariat.features.accounts_tab.ui.book_list import BookHost, BookList
-from secretariat.features.accounts_tab.ui.transaction_forms import FormSetting, ReceivableForm
+from secretariat.features.accounts_tab.ui.transaction_forms import ClaimWaiverForm, FormSetting, ReceivableForm
 from secretariat.features.dues.routes import MemberDuesRoute, SendReceivableRemindersRoute, SendRemindersRoute
+from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute, TransactionsRoute
 from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow, TransactionFilter
 from secretariat.features.ledger.rules import ZERO, CategoryKind, ReceivableKind
@@ -99,6 +103,7 @@ class ReceivablesList(BookList[ReceivableRow]):
             _("Paid already"): self.format_amount(abs(row.paid)) if row.paid else "",
             _("Cheques handed in"): self.format_amount(row.held) if row.held else "",
             _("Category"): row.category,
+            _("Supporting document"): row.receipt_name,
         }
         return RecordSummary(row.label, [format_short_date(row.called_on), row.reference], sections)
 
@@ -116,6 +121,10 @@ class ReceivablesList(BookList[ReceivableRow]):
             actions.append(self.get_edit_action(row))
         elif row.kind is ReceivableKind.DUE and row.party_id is not None:
             actions.append(link(_("See the dues"), MemberDuesRoute(row.party_id)))
+        if row.kind is ReceivableKind.OTHER and row.amount < 0:
+            actions += self.list_receipt_actions(row)
+            if row.balance < 0:
+                actions.append((_("The volunteer waives it…"), partial(self.start_waiver, row), Permission.MONEY))
         if row.event_id is not None:
             actions.append(link(_("See the event"), EventRoute(row.event_id)))
         if row.amount > 0 and row.kind is not ReceivableKind.GRANT and not row.is_cancelled:
@@ -151,9 +160,32 @@ class ReceivablesList(BookList[ReceivableRow]):
                 title, hint = _("Amount to receive"), _("For example a sale, a room let or a sponsor’s promise.")
             else:
                 title, hint = _("Amount to pay"), _("For example a supplier’s bill or a volunteer’s expense claim.")
-            self.open_form(form, title, form.build_command, self.context.opened.ledger.save_receivable, hint=hint)
+            ledger = self.context.opened.ledger
+            path: Path | None = None
+
+            def build_command() -> SaveReceivable:
+                nonlocal path
+                path = form.receipt_path
+                return form.build_command()
+
+            def save(command: SaveReceivable) -> int:
+                return ledger.save_receivable(replace(command, receipt=read_receipt_file(path)) if path else command)
+
+            self.open_form(form, title, build_command, save, hint=hint)
 
         self.host.prepare_form(show_form)
+
+    @needs(Permission.MONEY)
+    def start_waiver(self, claim: ReceivableRow) -> None:
+        form = ClaimWaiverForm(self, claim)
+        hint = _(
+            "{name} waives the refund of {amount}. This sum will count as an expense and as a gift. Keep the "
+            "volunteer’s written waiver with the receipts.",
+            name=claim.name,
+            amount=self.format_amount(-claim.balance),
+        )
+        waive = self.context.opened.ledger.waive_claim
+        self.pane.edit_beside(form, _("Expenses waived"), form.build_command, waive, hint=hint)
 
     def edit(self, row: ReceivableRow | None) -> None:
         if row is not None and row.kind is ReceivableKind.OTHER:

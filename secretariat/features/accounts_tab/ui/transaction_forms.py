@@ -19,12 +19,19 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.core.text_normalization import name_key
 from secretariat.features.accounts_tab.transaction_rows import BookChoices, BookOverview
-from secretariat.features.ledger.commands import SaveFinanceCategory, SaveReceivable, SaveTransaction, SplitDraft
+from secretariat.features.ledger.commands import (
+    RecordRefund,
+    SaveFinanceCategory,
+    SaveReceivable,
+    SaveTransaction,
+    SplitDraft,
+    WaiveClaim,
+)
 from secretariat.features.ledger.rows import ReceivableRow, TransactionFilter, TransactionRow
 from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKind, PaymentMethod, ReceivableKind
 from secretariat.features.ledger.ui.shared.pickers import AccountComboBox, CategoryComboBox
-from secretariat.features.ledger.ui.shared.receipt_button import ReceiptButton
 from secretariat.features.members.rows import PayerRow
+from secretariat.ui.kit.file_button import FileButton
 from secretariat.ui.kit.record_form import RecordForm, open_record_dialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.autocomplete import make_completer
@@ -129,6 +136,14 @@ class BookForm(RecordForm):
         picker.set_accounts(self.book.accounts, account_id)
         self.add(key, label, picker)
         return picker
+
+    def add_receipt(self, current_name: str) -> None:
+        chooser = FileButton(self.setting.page.context, _("Attach a receipt"), current_name)
+        self.add("receipt", _("Supporting document"), chooser)
+
+    @property
+    def receipt_path(self) -> Path | None:
+        return Path(path) if (path := self.value("receipt")) else None
 
     def add_event(self, event_id: int | None) -> None:
         self.add_choice("event_id", _("Event"), event_id, [(None, ""), *self.setting.choices.events])
@@ -274,11 +289,7 @@ class TransactionForm(BookForm):
         self._event_id = self._parts[0].event_id if self._parts else self.setting.defaults.event_id
         self.add_event(self._event_id)
         self.add_text("note", _("Note"), edited.note if edited else "")
-        self.add(
-            "receipt",
-            _("Supporting document"),
-            ReceiptButton(self.setting.page.context, edited.receipt_name if edited else ""),
-        )
+        self.add_receipt(edited.receipt_name if edited else "")
         self._optional_keys = list(self.fields)[first_optional:]
         event = dict(self.setting.choices.events).get(self._event_id or 0)
         self.event_text = label(_("Event: {title}", title=event) if event else "", "small", wrap=True)
@@ -375,10 +386,6 @@ class TransactionForm(BookForm):
         category_id = self.setting.labels.get(self.value("description"))
         if key == "description" and picker.value() is None and category_id and picker.findData(category_id) >= 0:
             picker.set_value(category_id)
-
-    @property
-    def receipt_path(self) -> Path | None:
-        return Path(path) if (path := self.value("receipt")) else None
 
     def _build_splits(self) -> tuple[SplitDraft, ...]:
         settled, rest = self._compute_amounts()
@@ -477,6 +484,8 @@ class ReceivableForm(BookForm):
         self.set_required("description", True)
         self.add_category("category_id", _("Category"), kind, edited.category_id if edited else None)
         self.set_required("category_id", True, _("Choose a category."))
+        self.add_receipt(edited.receipt_name if edited else "")
+        self.show_field("receipt", kind is CategoryKind.EXPENSE)
         due_on = edited.due_on if edited and edited.due_on != edited.called_on else None
         self.add_date("due_on", _("Payment deadline"), due_on, tense=DateTense.COMING)
         self.add_event(edited.event_id if edited else None)
@@ -508,3 +517,45 @@ class ReceivableForm(BookForm):
             counterparty=self._person.other_name,
             event_id=self.value("event_id"),
         )
+
+
+class RefundForm(BookForm):
+    """Enter the refund of an expense, a gift or another income, which stays in its category."""
+
+    def __init__(self, setting: FormSetting, original: TransactionRow) -> None:
+        super().__init__(setting.page.context, "transaction_refund", original)
+        self.prepare(setting)
+        self._original_id = original.id
+        parts = original.refundable_splits
+        self.add_date(
+            "refunded_on", _("Date"), setting.page.context.today(), required=True, tense=DateTense.PAST, span=6
+        )
+        self.add_amount("amount", _("Amount"), abs(parts[0].amount) if len(parts) == 1 else None, 6)
+        categories = {part.category_id: part.destination for part in parts}
+        self.add_choice("category_id", _("Category"), parts[0].category_id, list(categories.items()))
+        picker = self.add_account("account_id", _("Account"), None)
+        if picker.findData(original.account_id) >= 0:
+            picker.set_value(original.account_id)
+        self._cheques = self.book.find_account(AccountKind.CHEQUES)
+        if original.amount < 0 and self._cheques is not None:
+            picker.addItem(self._cheques.name, self._cheques.id)
+        self.add_text("cheque_number", _("Cheque number"), "")
+        self.update_fields()
+
+    def update_fields(self) -> None:
+        self.show_field("cheque_number", self._cheques is not None and self.value("account_id") == self._cheques.id)
+
+    def build_command(self) -> RecordRefund:
+        return RecordRefund(transaction_id=self._original_id, **{key: self.value(key) for key in self.fields})
+
+
+class ClaimWaiverForm(RecordForm):
+    """Enter the date on which a volunteer gave up an expense claim, which decides the year of the gift."""
+
+    def __init__(self, page: Page, claim: ReceivableRow) -> None:
+        super().__init__(page.context, "claim_waiver", claim)
+        self._claim = claim
+        self._date = self.add_date("paid_on", _("Date"), page.context.today(), required=True, tense=DateTense.PAST)
+
+    def build_command(self) -> WaiveClaim:
+        return WaiveClaim(id=self._claim.id, version=self._claim.version, paid_on=self._date())

@@ -13,16 +13,19 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date, format_year_containing, join_details
-from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import PaymentsRoute
-from secretariat.features.accounts_tab.transaction_list import read_receipt_file
 from secretariat.features.accounts_tab.transaction_routes import AccountListRoute, ReceivablesRoute
 from secretariat.features.accounts_tab.transaction_rows import BookLine, BookListing
 from secretariat.features.accounts_tab.ui.book_list import BookHost, BookList
-from secretariat.features.accounts_tab.ui.transaction_forms import FormSetting, TransactionForm, TransferForm
+from secretariat.features.accounts_tab.ui.transaction_forms import (
+    FormSetting,
+    RefundForm,
+    TransactionForm,
+    TransferForm,
+)
 from secretariat.features.dues.routes import BouncedPaymentRoute, PaymentRoute, SendReceiptsRoute
-from secretariat.features.ledger.commands import ReceiptFile, SaveTransaction
+from secretariat.features.ledger.commands import SaveTransaction
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow, TransactionFilter, TransactionRow
 from secretariat.features.ledger.rules import (
@@ -41,7 +44,6 @@ from secretariat.ui.actions import act
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu
 from secretariat.ui.kit.record_inspector import RecordSummary
-from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import checkbox_column
@@ -270,7 +272,8 @@ class TransactionsList(BookList[BookLine]):
 
     def summarize(self, row: BookLine) -> RecordSummary:
         transaction = row.transaction
-        amount = self.format_amount(abs(transaction.amount))
+        is_waiver = transaction.kind is TransactionKind.WAIVER
+        amount = self.format_amount(abs(transaction.splits[0].amount if is_waiver else transaction.amount))
         subtitles = [format_short_date(transaction.booked_on), amount, transaction.number]
         subtitles += [pgettext("payment", "Bounced")] if transaction.is_bounced else []
         if not transaction.is_transaction:
@@ -286,7 +289,7 @@ class TransactionsList(BookList[BookLine]):
             text for id_, text in self.host.choices.events if any(split.event_id == id_ for split in transaction.splits)
         )
         sections = {
-            _("Received from") if transaction.amount > 0 else _("Paid to"): transaction.name,
+            _("Received from") if transaction.amount > 0 or is_waiver else _("Paid to"): transaction.name,
             _("Account"): _format_accounts(row),
             _("Category"): "" if transaction.is_transfer else "\n".join(parts),
             _("Event"): "\n".join(events),
@@ -308,14 +311,14 @@ class TransactionsList(BookList[BookLine]):
                     True,
                 )
             ]
-        is_here = _is_edited_here(transaction)
-        actions = [self.get_edit_action(row) if is_here else (_("See the payment"), partial(self.edit, row), True)]
-        if transaction.receipt_name:
-            remove = partial(self._attach, transaction.id, ReceiptFile)
-            actions.append((_("Open the receipt"), partial(self._open_receipt, transaction.id), True))
-            actions.append((_("Remove the receipt"), remove, self.permission))
-        else:
-            actions.append((_("Attach a receipt"), partial(self._choose_receipt, transaction.id), self.permission))
+        actions: list[MenuItem] = []
+        if _is_edited_here(transaction):
+            actions.append(self.get_edit_action(row))
+        elif not _can_only_be_deleted(transaction):
+            actions.append((_("See the payment"), partial(self.edit, row), True))
+        actions += self.list_receipt_actions(transaction)
+        if transaction.refundable_splits:
+            actions.append((_("Record a refund…"), partial(self.start_refund, transaction), self.permission))
         if transaction.kind is TransactionKind.PAYMENT and not transaction.is_cancelled:
             is_cheque = transaction.method is PaymentMethod.CHEQUE
             text = _("The cheque bounced…") if is_cheque else _("The payment was rejected…")
@@ -328,9 +331,19 @@ class TransactionsList(BookList[BookLine]):
             if split.receivable_kind is ReceivableKind.OTHER and split.receivable_id is not None:
                 see = partial(self._show_receivable, split.receivable_id, split.reference)
                 actions.append((_("See {reference}", reference=split.reference), see, True))
-        if transaction.kind in EDITABLE_KINDS and not transaction.is_cancelled:
+        if _can_only_be_deleted(transaction) or (transaction.kind in EDITABLE_KINDS and not transaction.is_cancelled):
             actions.append(self.get_delete_action(row))
         return actions
+
+    @needs(Permission.MONEY)
+    def start_refund(self, original: TransactionRow) -> None:
+        def show_form(setting: FormSetting) -> None:
+            form = RefundForm(setting, original)
+            title = _("Refund received") if original.amount < 0 else _("Refund paid")
+            hint = join_details(original.description, format_short_date(original.booked_on))
+            self.open_form(form, title, form.build_command, self.context.opened.ledger.record_refund, hint=hint)
+
+        self.host.prepare_form(show_form)
 
     def _show_receivable(self, receivable_id: int, reference: str) -> None:
         self.context.go_to(ReceivablesRoute(ReceivableFilter(is_open=False, ids=(receivable_id,)), reference))
@@ -349,6 +362,8 @@ class TransactionsList(BookList[BookLine]):
                 self.context.go_to(AccountListRoute())
         elif edited.kind is TransactionKind.DEPOSIT:
             self.context.go_to(PaymentsRoute())
+        elif _can_only_be_deleted(edited):
+            self.context.notify(_("To correct this transaction, delete it and enter it again."), kind="refused")
         elif not _is_edited_here(edited):
             self.context.go_to(PaymentRoute(edited.payment_id or edited.id))
         else:
@@ -381,7 +396,18 @@ class TransactionsList(BookList[BookLine]):
         def save(command: SaveTransaction) -> tuple[int, SaveTransaction]:
             return self.service.save(command, receipt), command
 
-        (beside or self).pane.edit_beside(form, titles[kind], build_command, save, then=self._show_saved)
+        def on_saved(saved: tuple[int, SaveTransaction]) -> None:
+            self._show_saved(saved)
+            if kind is CategoryKind.EXPENSE and edited is None and settled is None:
+                self.host.prepare_form(partial(self._start_next_expense, saved[1].account_id))
+
+        (beside or self).pane.edit_beside(form, titles[kind], build_command, save, then=on_saved)
+
+    def _start_next_expense(self, account_id: int | None, setting: FormSetting) -> None:
+        """Open an empty form on the same account, since receipts are entered by the pile."""
+        if self.isVisible() and self.pane.form() is None:
+            defaults = replace(setting.defaults, account_id=account_id)
+            self.show_form(replace(setting, defaults=defaults), CategoryKind.EXPENSE)
 
     def _show_saved(self, saved: tuple[int, SaveTransaction]) -> None:
         transaction_id, command = saved
@@ -433,25 +459,6 @@ class TransactionsList(BookList[BookLine]):
         self.list.table.viewport().update()
         self.context.notify(str(error), kind="refused")
 
-    @needs(Permission.MONEY)
-    def _choose_receipt(self, transaction_id: int) -> None:
-        if path := self.context.ask_open(self, _("Attach a receipt")):
-            self._attach(transaction_id, partial(read_receipt_file, path))
-
-    @needs(Permission.MONEY)
-    def _attach(self, transaction_id: int, read: Callable[[], ReceiptFile]) -> None:
-        finance = self.context.opened.ledger
-        act(self.context, lambda _progress: finance.attach_receipt(transaction_id, read()), owner=self)
-
-    def _open_receipt(self, transaction_id: int) -> None:
-        finance = self.context.opened.ledger
-
-        def copy(_progress: Progress) -> Path:
-            receipt = finance.receipt(transaction_id)
-            return write_temporary_copy(receipt.name, receipt.content)
-
-        act(self.context, copy, on_done=partial(open_file, self.context), owner=self)
-
 
 def _get_amount(key: str, line: BookLine) -> Decimal | None:
     return (line.income if key == "income" else line.expense) or None
@@ -463,7 +470,13 @@ def _is_edited_here(row: TransactionRow) -> bool:
     return row.kind in EDITABLE_KINDS and not row.is_cancelled and not (of_dues and row.number)
 
 
+def _can_only_be_deleted(row: TransactionRow) -> bool:
+    return row.kind is TransactionKind.WAIVER or row.is_income_refund
+
+
 def _format_accounts(line: BookLine) -> str:
+    if line.transaction.kind is TransactionKind.WAIVER:
+        return _("Expenses waived")
     if not (row := line.transaction).is_transfer:
         return _("Slip {number}", number=row.slip_number) if row.slip_number else row.account
     return " → ".join((row.destinations, row.account) if row.amount > 0 else (row.account, row.destinations))

@@ -351,7 +351,12 @@ def _iter_typed_transactions(
     session: Session, since: date, categories: Mapping[int, Counterpart], accounts: Mapping[int, Counterpart]
 ) -> Iterator[TypedTransaction]:
     """Yield the unnumbered transactions that no bank line confirms; a transfer once for each side."""
-    conditions = (Transaction.kind == TransactionKind.OTHER, Transaction.booked_on >= since)
+    # The refunds of numbered payments are offered with the credits.
+    unnumbered = alias(Transaction, "unnumbered")
+    is_refund = (Transaction.kind == TransactionKind.REFUND) & Transaction.payment_id.in_(
+        select(unnumbered.id).where(unnumbered.number.is_(None))
+    )
+    conditions = ((Transaction.kind == TransactionKind.OTHER) | is_refund, Transaction.booked_on >= since)
     confirmed = select(BankMatch.transaction_id, BankLine.account_id).join(BankLine).join(Transaction)
     seen = {(id_, account_id) for id_, account_id in session.execute(confirmed.where(*conditions))}
     is_transfer, default_id = Split.account_id.is_not(None), load_default_account_id(session)

@@ -44,6 +44,7 @@ _LABELS = {
     EntryCause.RETURNED: N_("Unpaid or given back: {subject}"),
     EntryCause.REFUNDED: N_("Credit refunded: {subject}"),
     EntryCause.MOVED: N_("Payment reallocated: {subject}"),
+    EntryCause.WAIVED: N_("Expenses waived: {subject}"),
 }
 
 
@@ -120,7 +121,7 @@ class JournalBuilder:
         return JournalLine(self._numbers[account], _(account.label), target.id, amount)
 
     def _choose_journal(self, entry: BookEntry) -> JournalCode:
-        if entry.cause in (EntryCause.BEGUN, EntryCause.AHEAD, EntryCause.MOVED):
+        if entry.cause in (EntryCause.BEGUN, EntryCause.AHEAD, EntryCause.MOVED, EntryCause.WAIVED):
             return JournalCode.OTHER
         if entry.receivable_id is None:
             account_ids = {posting.target.id for posting in entry.postings if posting.target.kind is TargetKind.ACCOUNT}

@@ -224,9 +224,9 @@ def list_period_bank_lines(session: Session, span: AccountingPeriod) -> tuple[Pe
 
 
 def list_period_receipts(session: Session, span: AccountingPeriod) -> tuple[PeriodReceiptRow, ...]:
-    """List the files kept with a period's transactions."""
+    """List the files kept with a period's transactions, and with the bills and claims dated or settled in it."""
     query = select(Transaction).where(Transaction.booked_on.between(*span), Transaction.receipt_digest.is_not(None))
-    return tuple(
+    rows = [
         PeriodReceiptRow(
             on=transaction.booked_on or transaction.paid_on,
             piece=transaction.number or f"OP-{transaction.id}",
@@ -236,7 +236,23 @@ def list_period_receipts(session: Session, span: AccountingPeriod) -> tuple[Peri
             digest=transaction.receipt_digest or "",
         )
         for transaction in session.scalars(query.order_by(Transaction.booked_on, Transaction.id))
+    ]
+    settled = select_splits(Split.receivable_id).where(Transaction.booked_on.between(*span))
+    claims = select(Receivable).where(
+        Receivable.receipt_digest.is_not(None), Receivable.called_on.between(*span) | Receivable.id.in_(settled)
     )
+    rows += (
+        PeriodReceiptRow(
+            on=claim.called_on,
+            piece=claim.reference,
+            description=claim.description,
+            amount=claim.amount,
+            file_name=claim.receipt_name,
+            digest=claim.receipt_digest or "",
+        )
+        for claim in session.scalars(claims.order_by(Receivable.id))
+    )
+    return tuple(sorted(rows, key=lambda row: row.on))
 
 
 def compute_dues_totals(

@@ -22,8 +22,8 @@ from secretariat.features.dues.ui.payer_field import (
 )
 from secretariat.features.ledger.rows import FinanceCategoryRow
 from secretariat.features.ledger.rules import ZERO, CategoryKind, PaymentMethod
-from secretariat.features.ledger.ui.shared.receipt_button import ReceiptButton
 from secretariat.ui.context import UiContext
+from secretariat.ui.kit.file_button import FileButton
 from secretariat.ui.widgets.basic_controls import (
     button,
     column,
@@ -173,7 +173,7 @@ class OtherIncomeLine(QWidget):
         super().__init__()
         self.category = ComboField()
         self.description = QLineEdit()
-        self.receipt = ReceiptButton(context, "")
+        self.receipt = FileButton(context, _("Attach a receipt"), "")
         self.is_whole = QCheckBox(_("The whole amount (no dues paid)"))
         self.field = FieldRow(_("Category"), self.category)
         self.field.setFixedWidth(280)

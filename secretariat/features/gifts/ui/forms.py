@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
+from pathlib import Path
 from typing import Any
 
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
@@ -29,6 +30,7 @@ from secretariat.features.ledger.rules import ZERO, AccountKind, PaymentMethod
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.context import UiContext
+from secretariat.ui.kit.file_button import FileButton
 from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import label
@@ -100,6 +102,14 @@ def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> S
         form.add("rna", _("RNA number"), QLineEdit(), required=True, help=_("W and nine digits"))
     form.add("signatory_name", _("Signed by"), QLineEdit(), 6, required=True)
     form.add("signatory_title", _("Function"), QLineEdit(), 6, required=True)
+    current = _("Replace the image…") if entitlement.has_signature else ""
+    signature = FileButton(context, _("Image of the signature"), current, [(_("Images"), "*.png *.jpg *.jpeg")])
+    form.add(
+        "signature",
+        _("Image of the signature"),
+        signature,
+        help=_("Without it, receipts are printed and signed by hand."),
+    )
     form.add("is_confirmed", _("Confirmation"), QCheckBox(_("We may issue tax receipts")))
     form.set_values(
         {key: value for key, value in asdict(entitlement).items() if key in form.fields} | entitlement.missing
@@ -112,6 +122,7 @@ def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> S
 
     def build_command(values: Mapping[str, Any]) -> SaveEntitlement:
         fields = dict(values)
+        fields["signature"] = Path(values["signature"]) if values["signature"] else None
         if fields["purpose"] == entitlement.purpose != "":
             del fields["purpose"]  # it may have been changed in the settings meanwhile
         return SaveEntitlement(version=entitlement.version, **fields)
@@ -140,7 +151,8 @@ def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, i
     kind = ComboField([("person", _("An individual")), ("company", _("A business"))])
     form.add("scope", _("Receipt for"), ComboField(scopes))
     form.add("kind", _("Donor"), kind)
-    form.add("name", _("Full name"), QLineEdit(), required=True)
+    name_help = _("This member is a minor. Enter the adult who paid.") if donor.details.is_minor else ""
+    form.add("name", _("Full name"), QLineEdit(), required=True, help=name_help)
     form.add("legal_form", _("Legal form"), QLineEdit(), 6)
     form.add("siren", _("SIREN"), QLineEdit(), 6)
     form.add("street", _("Address"), QLineEdit(), required=True)
@@ -149,9 +161,11 @@ def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, i
     form.add("country", _("Country"), QLineEdit(), help=_("Leave empty for France."))
     if donor.party_id is None:
         form.add("email", _("E-mail"), QLineEdit(), help=_("Optional. Used to send the receipt."))
-    if any(one.method is PaymentMethod.UNKNOWN for one in of_year):
+    if any(one.lacks_method for one in of_year):
         form.add("method", pgettext("gift", "Paid by"), ComboField([(None, ""), *_list_methods()]))
     details = {key: value for key, value in asdict(donor.details).items() if key in form.fields}
+    if donor.details.is_minor:
+        details["name"] = ""
     form.set_values(
         details
         | {"kind": "company" if donor.details.is_company else "person", "country": donor.details.foreign_country}

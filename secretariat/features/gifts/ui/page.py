@@ -120,9 +120,7 @@ class GiftList(_BookList[GiftRow]):
     def add_columns(self, columns: Columns[GiftRow]) -> None:
         columns.add_date("given_on", _("Date"), lambda row: row.given_on)
         columns.add_name("name", _("Donor"), _format_donor)
-        columns.add_text(
-            "method", pgettext("gift", "Paid by"), lambda row: _(PAYMENT_METHOD_LABELS[row.method]), width=160
-        )
+        columns.add_text("method", pgettext("gift", "Paid by"), _format_method, width=160)
         columns.add_number(
             "amount", _("Amount"), lambda row: row.amount, lambda row: self.format_amount(row.amount), width=110
         )
@@ -142,7 +140,7 @@ class GiftList(_BookList[GiftRow]):
     def summarize(self, row: GiftRow) -> RecordSummary:
         return RecordSummary(
             _format_donor(row),
-            (self.format_amount(row.amount), format_short_date(row.given_on), _(PAYMENT_METHOD_LABELS[row.method])),
+            (self.format_amount(row.amount), format_short_date(row.given_on), _format_method(row)),
             {_("Transaction"): row.description, _("Address"): row.donor.details.address if row.donor else ""},
             self._build_pill(row),
         )
@@ -164,6 +162,10 @@ class GiftList(_BookList[GiftRow]):
         if not row.is_plain:
             raise UserError(N_("This gift is part of another transaction. Open the transaction to change it."))
         app.ledger.delete_transactions((row.id,))
+
+
+def _format_method(row: GiftRow) -> str:
+    return _("Expenses waived") if row.is_waived else _(PAYMENT_METHOD_LABELS[row.method])
 
 
 def _format_donor(row: GiftRow) -> str:
@@ -207,8 +209,8 @@ class DonorList(_BookList[DonorRow]):
     def list_actions(self, row: DonorRow) -> list[MenuItem]:
         first = next((gift.pending for gift in reversed(self._list_gifts(row)) if gift.pending), None)
         actions = self.list_issue_actions(row, first, is_yearly=True)
-        if row.party_id is not None:
-            actions.append((_("Open the member"), partial(self.context.go_to, MemberRoute(row.party_id)), True))
+        if row.record_id is not None:
+            actions.append((_("Open the member"), partial(self.context.go_to, MemberRoute(row.record_id)), True))
         return actions
 
 

@@ -201,4 +201,11 @@ def load_receipts(session: Session, row: GrantRow) -> Mapping[int, tuple[str, st
         .join(ExpenseShare, ExpenseShare.expense_id == Transaction.id)
         .where(ExpenseShare.action_id == row.action_id, ExpenseShare.year.between(row.year_from, row.year_to))
     )
-    return {id_: (name, digest) for id_, name, digest in session.execute(query) if digest}
+    of_claims = (
+        select(Split.transaction_id, Receivable.receipt_name, Receivable.receipt_digest)
+        .join(Receivable, Receivable.id == Split.receivable_id)
+        .where(Split.transaction_id.in_(query.with_only_columns(Transaction.id)))
+    )
+    # A payment that has no file of its own takes that of the claim that it settles.
+    files = (*session.execute(of_claims), *session.execute(query))
+    return {id_: (name, digest) for id_, name, digest in files if digest}

@@ -55,6 +55,7 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
             is_cancelled=receivable.cancelled_on is not None and receivable.cancelled_on <= on,
             amount=amount,
             paid=paid,
+            receipt_name=receivable.receipt_name,
             held=held,
             year=format_year_containing(receivable.starts_on, month) if receivable.kind is ReceivableKind.DUE else "",
         )

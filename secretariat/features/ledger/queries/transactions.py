@@ -41,6 +41,8 @@ from secretariat.features.ledger.rules import (
     ZERO,
     AccountKind,
     BookFigure,
+    CategoryKey,
+    CategoryKind,
     PaymentMethod,
     PaymentReversal,
     ReceivableKind,
@@ -378,7 +380,17 @@ def _build_split_row(row: Any, accounts: Mapping[int, str], categories: Mapping[
         event_id=row.event_id,
         grant_id=row.grant_id,
         destination=destination,
+        is_refundable=row.category_id is not None and _is_refundable(row, categories[row.category_id]),
     )
+
+
+def _is_refundable(split: Any, category: FinanceCategory) -> bool:
+    is_expense = category.kind is CategoryKind.EXPENSE
+    if is_expense != (split.amount < 0):  # it is a refund itself
+        return False
+    if split.kind is ReceivableKind.OTHER:
+        return is_expense or category.key is CategoryKey.GIFTS
+    return split.kind is None
 
 
 def _describe(row: Any, name: str) -> str:

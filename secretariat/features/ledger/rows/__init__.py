@@ -19,6 +19,8 @@ from secretariat.features.ledger.rules import (
     TransactionKind,
 )
 
+_REFUNDABLE_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT, TransactionKind.REALLOCATION)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AccountRow:
@@ -88,6 +90,7 @@ class SplitRow:
     event_id: int | None
     grant_id: int | None
     destination: str  # name of the category or other account, or the word for credit or VAT
+    is_refundable: bool = False  # dues, places, grants and invoices go back through their own features
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -135,6 +138,17 @@ class TransactionRow:
         return bool(self.splits) and all(split.account_id for split in self.splits)
 
     @property
+    def refundable_splits(self) -> list[SplitRow]:
+        """List the expenses and incomes of this transaction against which a refund can be entered."""
+        if self.is_cancelled or self.kind not in _REFUNDABLE_KINDS:
+            return []
+        return [split for split in self.splits if split.is_refundable]
+
+    @property
+    def is_income_refund(self) -> bool:
+        return self.kind is TransactionKind.REFUND and all(split.receivable_id is None for split in self.splits)
+
+    @property
     def destinations(self) -> str:
         """Return the names of the categories and other accounts, each once."""
         return ", ".join(dict.fromkeys(split.destination for split in self.splits))
@@ -178,6 +192,7 @@ class ReceivableRow:
     amount: Decimal
     paid: Decimal
     year: str = ""  # of a due
+    receipt_name: str = ""
     held: Decimal = ZERO  # what cheques kept for later will pay
 
     @property

@@ -104,6 +104,7 @@ class TransactionKind(enum.StrEnum):
     REFUND = "refund"
     REVERSAL = "reversal"
     REALLOCATION = "reallocation"
+    WAIVER = "waiver"
     MEMO = "memo"
 
 

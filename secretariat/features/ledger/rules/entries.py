@@ -78,6 +78,7 @@ class EntryCause(enum.StrEnum):
     RETURNED = "returned"
     REFUNDED = "refunded"
     MOVED = "moved"
+    WAIVED = "waived"
 
 
 class BookEntry(NamedTuple):
@@ -250,6 +251,7 @@ _CAUSES_BY_KIND = {
     TransactionKind.REFUND: EntryCause.REFUNDED,
     TransactionKind.REVERSAL: EntryCause.RETURNED,
     TransactionKind.REALLOCATION: EntryCause.MOVED,
+    TransactionKind.WAIVER: EntryCause.WAIVED,
 }
 
 
@@ -418,6 +420,8 @@ def _iter_transaction_entries(
         cause = _CAUSES_BY_KIND.get(split.kind) or (
             EntryCause.TRANSFERRED if is_transfer else EntryCause.SPENT if total < 0 else EntryCause.RECEIVED
         )
+        if cause is EntryCause.REFUNDED and split.category_id is not None:  # an income went back, not a credit
+            cause = EntryCause.RETURNED
         voucher = split.number or f"OP-{split.transaction_id}"
         person = (split.party_id, split.name, split.description)
         yield BookEntry(split.on, cause, voucher, tuple(postings), split.transaction_id, None, *person)

@@ -223,14 +223,14 @@ def load_online_statements_with_files(scan: PersonalDataScan) -> dict[int, Value
 
 
 def iter_voucher_files(scan: PersonalDataScan) -> Iterator[tuple[PersonalDataSpec, Values]]:
-    """Yield (spec, row) for their transactions' receipts, and the statements and exports that cover them."""
+    """Yield (spec, row) for their supporting documents, and the statements and exports that cover them."""
     session = scan.session
     lines = scan.get_affected_rows(get_data_spec(BankLine)).values()
     statement_ids = {row["statement_id"] for row in lines} - load_online_statements_with_files(scan).keys()
     statements = load_rows_by_column(session, get_data_spec(BankStatement).table, statement_ids)
     yield from ((get_data_spec(BankStatement), row) for row in statements.values() if row["digest"])
-    transactions = scan.rows[Transaction.__tablename__].values()
-    yield from ((get_data_spec(Transaction), row) for row in transactions if row["receipt_digest"])
+    for spec in (get_data_spec(Transaction), get_data_spec(Receivable)):
+        yield from ((spec, row) for row in scan.rows[spec.name].values() if row["receipt_digest"])
     days = [row["booked_on"] for row in lines]
     for kind, day in ((Receivable, Receivable.called_on), (Transaction, Transaction.paid_on)):
         days += (row[day.key] for row in scan.rows[kind.__tablename__].values())

@@ -69,7 +69,8 @@ def test_an_expense_takes_five_fields_and_enter_then_is_corrected_deleted_and_un
         "12/03/2027 Location Loyers et salles Banque 600"
     ]
     assert book.balances() == "−600 · 0"
-    book.hands.press("F2")
+    assert (book.form.value("paid_on"), book.form.value("amount")) == (date(2027, 3, 12), None)
+    book.hands.press("Esc", "F2")
     book.save(amount="650")
     assert book.lines("expense") == ["650"]
     book.hands.press("Del")
@@ -199,6 +200,7 @@ def test_an_expense_of_an_event_takes_the_usual_five_fields_and_names_its_event(
         book.hands.type(text)
         book.hands.press("Return")
     assert len(book.app.ledger.transactions(chosen)) == 1
+    book.hands.press("Esc")
     book.select("Buffet")
     assert "Concert" in labels(book.page.transactions.inspector)
 
@@ -327,3 +329,42 @@ def test_dues_of_the_next_season_are_not_to_receive_before_it_starts(book: BookD
     settle(book.window)
     show_book(book.window, ReceivablesRoute())
     assert len(book.lines("label")) == 1
+
+
+def test_a_refund_by_cheque_lowers_its_expense_and_awaits_a_slip(book: BookDriver) -> None:
+    add_rent(book, 100)
+    book.run_action("Salle", "Enregistrer un remboursement")
+    book.save(amount="140", account_id="Chèques", cheque_number="123")
+    assert book.form.invalid_keys() == ("amount",)
+    book.save(amount="40")
+    report = book.app.ledger.report()
+    assert (report.income, report.expenses, book.app.dues.undeposited_cheques().total) == (0, 60, 40)
+
+
+def test_a_claim_holds_its_receipt_and_is_waived(book: BookDriver, home: Path) -> None:
+    scan = home / "ticket.jpg"
+    scan.write_bytes(b"scan")
+    book.window.context.ask_open = lambda *_given: scan
+    show_book(book.window, NewReceivableRoute())
+    book.form.fields["receipt"].control.click()
+    book.fill(amount="36", party_id="Paul", description="Essence")
+    book.form.focus("category_id")
+    book.hands.type("dep")
+    picker = book.form.fields["category_id"].control
+    assert (picker.currentText(), picker.findText("Impayés abandonnés")) == ("Déplacements", -1)
+    book.save()
+    assert book.app.ledger.receipt(book.select("Essence").id, is_receivable=True).content == b"scan"
+    book.run_action("Essence", "Le bénévole y renonce")
+    book.save()
+    show_book(book.window)
+    assert book.lines("account", "income", "expense") == ["Abandon de frais 36 36"]
+
+
+def test_the_panel_of_a_due_shows_its_last_button(book: BookDriver) -> None:
+    add_alice(book)
+    book.window.resize(1366, 768)
+    show_book(book.window, ReceivablesRoute())
+    book.select("Alice")
+    settle(book.window)
+    more = book.page.receivables.inspector.more
+    assert more.visibleRegion().boundingRect() == more.rect()

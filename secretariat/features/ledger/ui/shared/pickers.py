@@ -3,9 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import Any
 
+from PySide6.QtCore import QIdentityProxyModel, QModelIndex, QPersistentModelIndex, Qt
+
+from secretariat.core.text_normalization import normalize
 from secretariat.features.ledger.rows import AccountRow, FinanceCategoryRow
-from secretariat.features.ledger.rules import AccountKind, CategoryKind
+from secretariat.features.ledger.rules import AccountKind, CategoryKey, CategoryKind
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 
@@ -23,12 +27,47 @@ class AccountComboBox(ComboField):
             self.set_value(selected_id)
 
 
+_TYPED_SEARCH = Qt.MatchFlag.MatchStartsWith | Qt.MatchFlag.MatchWrap
+
+
+class _AccentInsensitiveModel(QIdentityProxyModel):
+    """Let the letters typed in a list, open or closed, find a line whatever its accents."""
+
+    def match(
+        self,
+        start: QModelIndex | QPersistentModelIndex,
+        role: int,
+        value: Any,
+        /,
+        hits: int = 1,
+        flags: Qt.MatchFlag = _TYPED_SEARCH,
+    ) -> list[QModelIndex]:
+        if flags != _TYPED_SEARCH:
+            return super().match(start, role, value, hits, flags)
+        rows = (*range(start.row(), self.rowCount()), *range(start.row()))
+        indexes = (self.index(row, 0) for row in rows)
+        return [index for index in indexes if normalize(index.data(role) or "").startswith(normalize(value))][:hits]
+
+
 class CategoryComboBox(ComboField):
+    def __init__(self) -> None:
+        super().__init__()
+        proxy = _AccentInsensitiveModel(self)
+        self.model().setParent(proxy)  # a combo box deletes a former model that it owns
+        proxy.setSourceModel(self.model())
+        self.setModel(proxy)
+
     def set_categories(
         self, categories: Iterable[FinanceCategoryRow], kind: CategoryKind, selected_id: int | None = None
     ) -> None:
         """Offer the categories of one side that are not hidden, and always ``selected_id``."""
-        offered = (row for row in categories if row.id == selected_id or (row.kind is kind and not row.is_hidden))
+        # No money is ever paid for a debt given up: the program fills that category itself.
+        offered = (
+            row
+            for row in categories
+            if row.id == selected_id
+            or (row.kind is kind and not row.is_hidden and row.key is not CategoryKey.BAD_DEBTS)
+        )
         self.set_options([(None, ""), *((row.id, row.name) for row in offered)])
         if selected_id is not None:
             self.set_value(selected_id)

@@ -1,5 +1,6 @@
-"""Let the user choose the file that supports a transaction."""
+"""Provide the field of a form that names a file."""
 
+from collections.abc import Sequence
 from pathlib import Path
 
 from PySide6.QtCore import Signal
@@ -9,15 +10,19 @@ from secretariat.core.i18n import _
 from secretariat.ui.context import UiContext
 
 
-class ReceiptButton(QPushButton):
-    """Choose a file; the value is its path, or an empty string."""
+class FileButton(QPushButton):
+    """Choose a file; the value is its path, or an empty string. ``filters`` are (label, patterns) pairs."""
 
     value_changed = Signal(object)
 
-    def __init__(self, context: UiContext, current_name: str) -> None:
+    def __init__(
+        self, context: UiContext, title: str, current_name: str, filters: Sequence[tuple[str, str]] = ()
+    ) -> None:
         super().__init__()
         self._context = context
+        self._title = title
         self._current_name = current_name
+        self._filters = filters
         self.setProperty("kind", "secondary")
         self.setAutoDefault(False)
         self.setMinimumWidth(120)  # a long file name must not widen the form
@@ -32,6 +37,6 @@ class ReceiptButton(QPushButton):
         self.setText((Path(path).name or self._current_name or _("Choose a file…")).replace("&", "&&"))
 
     def _choose(self) -> None:
-        if path := self._context.ask_open(self, _("Attach a receipt")):
+        if path := self._context.ask_open(self, self._title, self._filters):
             self.set_value(str(path))
             self.value_changed.emit(path)

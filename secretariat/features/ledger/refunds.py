@@ -1,0 +1,112 @@
+"""Tie money that goes back to the income that brought it, so that a gift and its tax receipt follow."""
+
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import ColumnElement, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.text_normalization import name_key
+from secretariat.db.column_types import Cents
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_currency
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.models import Receivable, Refund, Split, Transaction
+from secretariat.features.ledger.mutations import add_transaction
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.queries.allocations import (
+    is_booked,
+    is_of_payments,
+    original_payment_id,
+    select_splits,
+)
+from secretariat.features.ledger.queries.payers import PayingAdults
+from secretariat.features.ledger.queries.transactions import load_transaction_rows
+from secretariat.features.ledger.rows import TransactionFilter, TransactionRow
+from secretariat.features.ledger.rules import ZERO, CategoryKey
+
+_MAX_QUESTIONS = 3
+
+
+def refund_income(unit: WriteUnit, refund: Refund, split: SplitDraft) -> Refund:
+    """Save a refund with its one negative split. Raises ``ValidationError`` for more than is left in that category."""
+    income_id = refund.payment_id or 0
+    unit.session.execute(select(Transaction.id).where(Transaction.id == income_id).with_for_update())
+    left = _load_amounts_left(unit.session, split.category_id, is_of_payments([income_id]))
+    check_refund_amount(unit.session, -split.amount, left.get(income_id, ZERO))
+    unit.touch(unit.get(Transaction, income_id))
+    refund.amount = split.amount
+    return add_transaction(unit, refund, [split])
+
+
+def check_refund_amount(session: Session, amount: Decimal, limit: Decimal) -> None:
+    if amount > limit:
+        message = N_("The refund cannot be more than {amount}.")
+        raise ValidationError({"amount": UserError(message, amount=format_money(limit, load_currency(session)))})
+
+
+def find_returned_gift(session: Session, amount: Decimal, on: date, bank_text: str) -> int | None:
+    """Return the id of the gift that a bank line gives back, or None.
+
+    The user is asked unless the text names the donor of exactly one gift that is large enough.
+    """
+    category_id = load_category_id(session, CategoryKey.GIFTS)
+    left = _load_amounts_left(session, category_id)
+    gifts = {
+        row.payment_id or row.id: row
+        for row in load_transaction_rows(session, TransactionFilter(last_on=on, category_id=category_id))
+        if row.refundable_splits and left.get(row.payment_id or row.id, ZERO) >= amount
+    }
+    adults = PayingAdults(session)
+    words = _split_words(bank_text)
+
+    def is_named(gift: TransactionRow) -> bool:
+        name = (adults.find(gift.party_id, gift.booked_on) or gift).name
+        return bool(name) and _split_words(name) <= words
+
+    named_ids = [id_ for id_, gift in gifts.items() if is_named(gift)]
+    if len(named_ids) == 1:
+        return named_ids[0]
+    named_ids.sort(key=lambda id_: left[id_] != amount)
+    likely_ids = named_ids or [id_ for id_ in gifts if left[id_] == amount]
+    return next((id_ for id_ in likely_ids[:_MAX_QUESTIONS] if _is_confirmed(session, gifts[id_])), None)
+
+
+def _split_words(text: str) -> set[str]:
+    return set(map(name_key, text.replace("-", " ").split()))
+
+
+def _is_confirmed(session: Session, gift: TransactionRow) -> bool:
+    text = _(
+        "Does this line refund the gift of {amount} of {date} ({name})?",
+        amount=format_money(gift.share, load_currency(session)),
+        date=format_short_date(gift.booked_on),
+        name=gift.name or _("Anonymous gift"),
+    )
+    return chooses_alternative(
+        ActionQuestion(
+            title=_("Refund of a gift"),
+            text=text,
+            proposed=_("No, another gift"),
+            alternative=_("Yes, this gift"),
+            highlights_alternative=True,
+        )
+    )
+
+
+def _load_amounts_left(
+    session: Session, category_id: int | None, *conditions: ColumnElement[bool]
+) -> dict[int, Decimal]:
+    """Load what each transaction still has in a category, after its refunds and reallocations."""
+    query = (
+        select_splits(original_payment_id(), func.sum(Split.amount, type_=Cents))
+        .outerjoin(Receivable, Receivable.id == Split.receivable_id)
+        .where(func.coalesce(Split.category_id, Receivable.finance_category_id) == category_id)
+        .where(is_booked(), *conditions)
+        .group_by(original_payment_id())
+    )
+    return dict(session.execute(query).all())

@@ -1,0 +1,47 @@
+"""A bank line that gives a gift back is tied to that gift."""
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.questions import answering
+from secretariat.features.gifts.service import GiftsService
+from secretariat.features.ledger.commands import RecordRefund
+from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
+from tests.helpers.services.bank_sample import accept_first_proposals, class_line, import_bank_lines
+from tests.helpers.services.dues_sample import prepare
+from tests.helpers.services.gifts import confirm_entitlement, give, issue
+
+GIVEN_ON = date(2027, 3, 1)
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("name", "answer", "is_flagged"), [("DRATZKOW OMBELINE", False, True), ("1234", True, True), ("1234", False, False)]
+)
+def test_a_line_that_names_the_donor_or_is_confirmed_flags_the_receipt(
+    app: Application, name: str, answer: bool, is_flagged: bool
+) -> None:
+    prepare(app)
+    confirm_entitlement(app)
+    issue(app, give(app, "50", GIVEN_ON, method=PaymentMethod.TRANSFER), GIVEN_ON)
+    (line,) = import_bank_lines(app, f"03/05/2027;VIR EMIS {name};-50,00;")
+    with answering(lambda _question: answer):
+        class_line(app, line, CategoryKey.GIFTS)
+    gifts = app.service(GiftsService)
+    assert (gifts.book().total, gifts.receipts()[0].must_be_cancelled) == (0, is_flagged)
+    app.undo()
+    assert (gifts.book().total, gifts.receipts()[0].must_be_cancelled) == (50, False)
+
+
+@pytest.mark.parametrize("method", [PaymentMethod.TRANSFER, PaymentMethod.CHEQUE])
+def test_a_typed_refund_is_confirmed_by_its_line(app: Application, method: PaymentMethod) -> None:
+    prepare(app)
+    gift_id = give(app, "50", GIVEN_ON, method=method)
+    app.ledger.record_refund(
+        RecordRefund(transaction_id=gift_id, amount=Decimal(20), refunded_on=date(2027, 5, 2), account_id=1)
+    )
+    accept_first_proposals(app, *import_bank_lines(app, "03/05/2027;VIR EMIS DRATZKOW OMBELINE;-20,00;"))
+    assert sum(account.balance for account in app.ledger.accounts()) == 30
