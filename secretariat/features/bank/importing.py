@@ -29,6 +29,7 @@ from secretariat.features.bank.rules import find_opening_balance, is_same_accoun
 from secretariat.features.bank.rules.line_text_parsing import TICKET_PATTERN, are_line_texts_compatible
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.bank.text import PER_FILE_QUESTIONS, QUESTIONS, build_duplicates_question
+from secretariat.features.dues.service.online_orders import OrderRecorder
 from secretariat.features.ledger.bank_models import BankLayout, BankLine, BankStatement
 from secretariat.features.ledger.models import Account
 from secretariat.features.ledger.mutations import add_account
@@ -404,6 +405,19 @@ class StatementImporter:
             rows = [line._asdict() | foreign_keys | {"amount": _from_cents(line.amount)} for line in lines]
             self._unit.insert_rows(BankLine, rows)
             self._added[index] += len(lines)
+
+    def record_orders(self) -> list[str]:
+        """Record the imported payments of the orders whose members are known, and return notes on what that changed."""
+        if not self._file.is_online:
+            return []
+        recorder = OrderRecorder(self._unit)
+        recorder.record_payments_list(
+            (reference, date.fromisoformat(day), _from_cents(amount))
+            for section in self._file.sections
+            for day, amount, _email, reference, text in section.refunded
+            if amount > 0 and not TICKET_PATTERN.search(text)
+        )
+        return recorder.notes
 
     def store_original(self, content: bytes) -> None:
         """Store the original file for the accountant, if it added a statement and is not too large.

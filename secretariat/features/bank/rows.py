@@ -100,6 +100,7 @@ class BankImportResult:
     is_doubled: bool
     is_written: bool
     findings: tuple[AccountFinding, ...] = ()
+    order_notes: tuple[str, ...] = ()
     stale_on: date | None = None  # last date in the file, if so old that the file may be the wrong one
 
     @property

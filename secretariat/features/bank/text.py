@@ -147,8 +147,8 @@ def format_skipped_line_notices(statements: Sequence[StatementImportResult]) -> 
     )
     messages = (
         ngettext(
-            "{count} line that is pending, refused or refunded was left out.",
-            "{count} lines that are pending, refused or refunded were left out.",
+            "{count} line that is pending, refused, refunded or paid offline was left out.",
+            "{count} lines that are pending, refused, refunded or paid offline were left out.",
             pending,
         ),
         ngettext(

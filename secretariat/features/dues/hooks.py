@@ -139,7 +139,10 @@ def _write_off_dues(unit: WriteUnit, party_id: int, on: date, reason: str) -> No
 @LISTED_PAYMENTS.implement(FEATURE)
 def _read_listed_payments(session: Session, source: ListedDuesSource) -> ListedPayments:
     from secretariat.features.dues.service.member_list_payment_import import DuesPaymentImporter
+    from secretariat.features.dues.service.order_list_import import OrderListImporter
 
+    if source.order_columns is not None:
+        return OrderListImporter(session, source, source.order_columns)
     return DuesPaymentImporter(session, source)
 
 

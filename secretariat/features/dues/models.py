@@ -19,10 +19,13 @@ from secretariat.db.personal_data import (
 from secretariat.features.dues.rules import DuesOrigin, Prorata
 from secretariat.features.dues.rules.reductions import ReductionKind
 from secretariat.features.ledger.models import Receivable
-from secretariat.features.ledger.rules import ZERO, ReceivableKind
+from secretariat.features.ledger.rules import ZERO, PaymentMethod, ReceivableKind
 from secretariat.features.mail.models import Message
-from secretariat.features.members.models import MERGED_BY_OWN_RULE, Membership, MembershipState
+from secretariat.features.members.models import FOLLOWS_MERGE, MERGED_BY_OWN_RULE, Membership, MembershipState
 from secretariat.features.members.rules.discounts import Discount
+
+LIST_OPERATION_PREFIX = "list:"
+"""Start of an imported payment's key, « list:2026:… », by which the next import knows it, credit included."""
 
 
 class Scale(Record):
@@ -175,7 +178,50 @@ class Instalment(Record):
     ended_on: Mapped[date | None] = mapped_column(default=None)
 
 
+class OrderItem(Record):
+    """Store a membership of an online order or, without a party and a year, its gift (decision 080).
+
+    ``payment_id`` is the payment that the list of members made for it, or found already recorded.
+    """
+
+    __tablename__ = "order_item"
+
+    reference: Mapped[str]
+    ordered_on: Mapped[date]
+    method: Mapped[PaymentMethod] = mapped_column(EnumType(PaymentMethod))
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
+    year: Mapped[int | None]
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
+    is_refunded: Mapped[bool] = mapped_column(default=False)
+
+    @property
+    def is_gift(self) -> bool:
+        return self.year is None
+
+
+class OrderRefund(Record):
+    """Store that the list of payments calls an instalment refunded, since an older list of members may come later."""
+
+    __tablename__ = "order_refund"
+
+    reference: Mapped[str]
+    paid_on: Mapped[date]
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    is_recorded: Mapped[bool] = mapped_column(default=False)
+
+
 PERSONAL_DATA_SPECS = (
+    PersonalDataSpec(
+        OrderItem,
+        N_("Online orders"),
+        (
+            kept_column(OrderItem.ordered_on, N_("Day")),
+            erased_column(OrderItem.reference, N_("Reference")),
+            kept_column(OrderItem.amount, N_("Sum")),
+        ),
+        whose=(OrderItem.party_id,),
+    ),
     PersonalDataSpec(
         Instalment,
         N_("Instalments"),
@@ -208,5 +254,5 @@ PERSONAL_DATA_SPECS = (
         ),
         whose=(EnrolmentActivity.enrolment_id,),
     ),
-    *ownerless_tables(N_("Dues"), Scale, ScaleLine, ScaleReduction, ActivityPrice, Campaign),
+    *ownerless_tables(N_("Dues"), Scale, ScaleLine, ScaleReduction, ActivityPrice, Campaign, OrderRefund),
 )

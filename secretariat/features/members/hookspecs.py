@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.features.members.importing.order_columns import OrderColumns
     from secretariat.features.members.importing.rows import (
         Difference,
         ImportAnswers,
@@ -101,6 +102,7 @@ class ListedDuesSource:
     records_payments: bool | None
     may_set_amounts: bool
     was_imported: bool
+    order_columns: OrderColumns | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

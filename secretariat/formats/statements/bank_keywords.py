@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Sequence
+from decimal import Decimal
 from functools import lru_cache
 
 from secretariat.core.text_normalization import normalize
@@ -98,6 +99,7 @@ _DONE = _set("""
     terminee traite traitee valide validee
 """)
 _QUALIFIERS = _set("non not partial partially partiel partiellement pas")
+_CAMPAIGN_TYPE = re.compile(r"\(type : (.+?)(?: \+ don(?: (\d+,\d\d))?)?\)$")
 _BALANCE_TEXT = re.compile(
     r"(?:(?:ancien|nouveau|opening|closing) (?:solde|balance)|(?:solde|saldo|balance)(?: (?:initial|final|precedent"
     r"|anterieur|anterior|crediteur|debiteur|au|le|brought|carried|forward|b/f|c/f|en (?:debut|fin) de periode))+"
@@ -145,8 +147,22 @@ def parse_debit_credit_sign(cell: str) -> int:
 @lru_cache(maxsize=100)
 def is_booked(state: str) -> bool | None:
     """Return whether a status means that the transaction is booked; None if it is unclear."""
+    if is_offline(state) or normalize(state) == "a venir":
+        return False
     tokens = set(split_header_words(state))
     return None if tokens & _QUALIFIERS else False if tokens & _NOT_BOOKED else True if tokens & _DONE else None
+
+
+def is_offline(state: str) -> bool:
+    """Return whether a site's status means that the money was handed to the association, not paid on the site."""
+    return "hors ligne" in " ".join(split_header_words(state))
+
+
+def parse_campaign_type(text: str) -> tuple[str, Decimal]:
+    """Return the type of campaign and the extra gift that end the stored text of a HelloAsso payment, if any."""
+    if (match := _CAMPAIGN_TYPE.search(text)) is None:
+        return "", Decimal(0)
+    return match[1], Decimal((match[2] or "0").replace(",", "."))
 
 
 def is_refunded(state: str) -> bool:

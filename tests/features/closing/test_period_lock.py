@@ -61,6 +61,8 @@ NO_FIGURES = {
     "enrolment",
     "enrolment_activity",
     "member_discount",
+    "order_item",
+    "order_refund",
     "scale_line",
     "scale_reduction",
     "bank_statement",

@@ -12,6 +12,7 @@ def upgrade() -> None:
     _keep_locked_openings()
     _add_event_costs_category()
     _add_report_comments()
+    _add_online_orders()
     _add_invoice_items()
 
 
@@ -71,5 +72,35 @@ def _add_report_comments() -> None:
         sa.Column("year", sa.Integer(), nullable=False),
         sa.Column("text", sa.Text(), nullable=False),
         sa.UniqueConstraint("year", name="uq_treasurer_comment_year"),
+        sqlite_autoincrement=True,
+    )
+
+
+def _add_online_orders() -> None:
+    identifier = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
+    op.create_table(
+        "order_item",
+        sa.Column("id", identifier, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("reference", sa.String(), nullable=False),
+        sa.Column("ordered_on", sa.Date(), nullable=False),
+        sa.Column("method", sa.String(32), nullable=False),
+        sa.Column("party_id", identifier, sa.ForeignKey("party.id", name="fk_order_item_party_id")),
+        sa.Column("year", sa.Integer()),
+        sa.Column("amount", sa.BigInteger(), nullable=False),
+        sa.Column("payment_id", identifier, sa.ForeignKey("payment.id", name="fk_order_item_payment_id")),
+        sa.Column("is_refunded", sa.Boolean(), nullable=False),
+        sqlite_autoincrement=True,
+    )
+    op.create_index("ix_order_item_party_id", "order_item", ["party_id"])
+    op.create_index("ix_order_item_payment_id", "order_item", ["payment_id"])
+    op.create_table(
+        "order_refund",
+        sa.Column("id", identifier, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("reference", sa.String(), nullable=False),
+        sa.Column("paid_on", sa.Date(), nullable=False),
+        sa.Column("amount", sa.BigInteger(), nullable=False),
+        sa.Column("is_recorded", sa.Boolean(), nullable=False),
         sqlite_autoincrement=True,
     )

@@ -13,6 +13,7 @@ from secretariat.core.text_normalization import is_named_in, normalize, sort_nam
 from secretariat.features.bank.rules import COMMON_BANK_WORDS
 from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart, MatchableMember
 from secretariat.features.ledger.rules import CategoryKey
+from secretariat.formats.statements.bank_keywords import parse_campaign_type
 
 FULL_NAME_SCORE, TRUNCATED_NAME_SCORE, CONTACT_NAME_SCORE, PARTIAL_NAME_SCORE = 86, 84, 82, 60
 """Scores for a full name, a name truncated by the bank, a contact's name and part of a name."""
@@ -48,7 +49,6 @@ _ACCOUNT_FEE = re.compile(r"\bcotis\w* (?:mensuelle )?(?:carte|compte|offre|forf
 _DUES_YEAR = re.compile(r"\b(?:cotis\w*|adhesions?|saison)\W+(?:annuelle\W+)?(20\d\d)\b(\W(?:20)?\d\d\b)?")
 _PURPOSE = re.compile(r"\W*(?:cotis|adhesion|(?:cot|motif|ref|20\d\d)\b)")
 _DUES = re.compile(r"\b(?:cot\b|coti|adh)")
-_CAMPAIGN_TYPE = re.compile(r"\(type : (.+?)(?: \+ don(?: (\d+,\d\d))?)?\)$")
 _CAMPAIGN_CATEGORIES = (
     (CategoryKey.DUES, re.compile(r"adh|membership")),
     (CategoryKey.GIFTS, re.compile(r"\bdon|crowdfunding|financement participatif")),
@@ -160,9 +160,7 @@ class ParsedBankLine:
         self.key = "" if _STOP_WORDS.issuperset(key_words) else " ".join(key_words)
         self.payer_key = " ".join(word for word in (split_words(payer) or key_words) if word not in _STOP_WORDS)
         self.hint = self.find_hint()
-        campaign = _CAMPAIGN_TYPE.search(line.text) if line.is_online else None
-        self.campaign_type = campaign[1] if campaign else ""
-        self.extra_gift = Decimal(campaign[2].replace(",", ".") if campaign and campaign[2] else 0)
+        self.campaign_type, self.extra_gift = parse_campaign_type(line.text if line.is_online else "")
         self.ticket = match[1] if line.is_online and (match := TICKET_PATTERN.search(line.text)) else ""
 
     def find_hint(self, name_indexes: Container[int] = ()) -> tuple[CategoryKey, str] | None:

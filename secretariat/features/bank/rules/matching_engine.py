@@ -291,6 +291,8 @@ class _Matcher:
             if self._taken.isdisjoint(_build_claim_keys(BankMatchProposal(shares, 0))):
                 yield BankMatchProposal(shares, _GOOD_SCORE, (clue,), MatchProof.TICKET)
             return
+        if parsed.stated_purpose is CategoryKey.DUES:  # the import has dealt with its gift or its instalments
+            return
         rest, is_gift = line.amount - total, line.amount - total == parsed.extra_gift
         share = build_category_share(rest, self._categories[CategoryKey.GIFTS if is_gift else CategoryKey.EVENTS])
         if is_gift:

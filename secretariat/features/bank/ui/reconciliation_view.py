@@ -78,6 +78,8 @@ from secretariat.ui.widgets.subtabs import SubTabs
 _FILE_PATTERNS = "*.csv *.txt *.ofx *.qfx *.qif *.xml *.cfonb *.dat *.xlsx *.xls *.ods"
 _WIDTH = 640
 
+_MAX_ORDER_NOTES = 2
+
 
 class BankImportPanel(Panel):
     """Run a bank import and show its questions, between the signals ``question_shown`` and ``ended``.
@@ -168,7 +170,16 @@ class BankImportPanel(Panel):
         )
 
     def _on_imported(self, file: Path, result: BankImportResult) -> None:
-        message = " ".join((format_bank_import_result(result), *format_skipped_line_notices(result.statements)))
+        notes = [*format_skipped_line_notices(result.statements), *result.order_notes[:_MAX_ORDER_NOTES]]
+        if hidden_count := len(result.order_notes[_MAX_ORDER_NOTES:]):
+            notes.append(
+                ngettext(
+                    "{count} other change was made to an order.",
+                    "{count} other changes were made to orders.",
+                    hidden_count,
+                )
+            )
+        message = " ".join((format_bank_import_result(result), *notes))
         count = sum(statement.unread_count for statement in result.statements)
         if count:
             line_number, cell = next(first for statement in result.statements for first in statement.unread)
@@ -180,7 +191,9 @@ class BankImportPanel(Panel):
                 cell=cell,
             )
         self._context.notify(
-            message, undo=bool(result.added_count), kind="warning" if count or result.stale_on else "done"
+            message,
+            undo=bool(result.added_count or result.order_notes),
+            kind="warning" if count or result.stale_on or result.order_notes else "done",
         )
         self.files |= {statement.account: file for statement in result.statements}
         self.imported.emit(result)

@@ -352,6 +352,18 @@ class DuesColumns:
             if (payment := self._read_year(cells, header_year, explained)) is not None:
                 yield replace(payment, unknown_columns=tuple(unknown)) if unknown else payment
 
+    def parse_order(self, day: str, method: str, rate: str, amount: Decimal) -> ParsedDuesEntry | None:
+        """Return the payment of an online order from its cells; None if the date or the method is not understood."""
+        paid_on = self._parse_payment_date(day)
+        parsed = _parse_method_cell(method)
+        if paid_on is None or not isinstance(parsed, PaymentMethod) or parsed is PaymentMethod.UNKNOWN:
+            return None
+        if parsed is PaymentMethod.DEBIT:  # the site collects direct debits too
+            parsed = PaymentMethod.CARD
+        names_year = _mentions_dues(rate) and YEAR_PATTERN.search(rate) and not _BORN.search(normalize(rate))
+        year = self._resolve_year(rate if names_year else self._title_year, paid_on)
+        return ParsedDuesEntry(columns=(), year=year, is_paid=True, amount=amount, paid_on=paid_on, method=parsed)
+
     def _is_unknown(self, column: DuesColumn, cells: Sequence[str]) -> bool:
         """Return whether a cell that should say « paid » or « not paid » says something else, such as « à voir »."""
         cell = cells[column.index]

@@ -8,7 +8,7 @@ from sqlalchemy import exists, func, select
 from secretariat.core.i18n import _
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.dues.models import Campaign, Due, Enrolment
+from secretariat.features.dues.models import Campaign, Due, Enrolment, OrderItem
 from secretariat.features.dues.queries.enrolments import select_received
 from secretariat.features.dues.rules.pricing import put_holder_first
 from secretariat.features.dues.service.due_adjustment_and_collection import merge_dues
@@ -16,6 +16,7 @@ from secretariat.features.dues.service.due_changes import can_delete_due, delete
 from secretariat.features.dues.service.repricing import Repricing, keep_protected
 from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
 from secretariat.features.ledger.queries.allocations import original_payment_id
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.models import Category
 
 
@@ -72,6 +73,9 @@ def release_enrolments(unit: WriteUnit, party_ids: Collection[int]) -> None:
         repricing.apply(keep_protected, is_quiet=True)
     for enrolment in session.scalars(of_parties).all():
         delete_enrolment(unit, enrolment)
+    free_items = select(OrderItem).where(OrderItem.party_id.in_(party_ids), OrderItem.amount == ZERO)
+    for item in session.scalars(free_items).all():
+        unit.delete(item)
     for due in session.scalars(select(Due).where(Due.party_id.in_(party_ids))).all():
         if can_delete_due(session, due):
             withdraw_due(unit, due, "")

@@ -28,7 +28,7 @@ from secretariat.features.dues import queries
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.importing.amounts_due import find_amount_due_column
 from secretariat.features.dues.importing.payment_columns import PAYMENT_CHOICES, DuesColumns, ParsedDuesEntry
-from secretariat.features.dues.models import Due
+from secretariat.features.dues.models import LIST_OPERATION_PREFIX, Due
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.payments_and_credits import load_called_dues
 from secretariat.features.dues.queries.rates import (
@@ -75,11 +75,9 @@ from secretariat.features.members.importing.rows import (
 from secretariat.importing.values import ValueQuestion, list_value_questions
 
 _RENEWAL_MONTHS = 3
-_OPERATION_PREFIX = "list:"
-"""Start of an imported payment's key, « list:2026:… », by which the next import knows it, credit included."""
 
 
-class _Claim(NamedTuple):
+class ListedClaim(NamedTuple):
     """Hold what one line says was paid."""
 
     member: ListedMember
@@ -97,7 +95,7 @@ class _Account:
     refs: frozenset[int]
     is_household: bool
     price: Decimal | None = None
-    claims: list[_Claim] = field(default_factory=list)
+    claims: list[ListedClaim] = field(default_factory=list)
 
 
 class _Ledger:
@@ -114,12 +112,12 @@ class _Ledger:
         self.payment_dates: set[tuple[int, date]] = set()
         self.by_day: dict[tuple[int, date], dict[int, Decimal]] = defaultdict(dict)
         """What was paid for each year, by (party id, day)."""
-        imported_ids = select(Payment.id).where(Payment.operation.startswith(_OPERATION_PREFIX))
+        imported_ids = select(Payment.id).where(Payment.operation.startswith(LIST_OPERATION_PREFIX))
         for payer_id, day, amount, key in session.execute(
             select(Payment.party_id, Payment.paid_on, Payment.amount, Payment.operation)
         ):
             self.payment_dates.add((payer_id or 0, day))
-            if key and key.startswith(_OPERATION_PREFIX) and (year := key.split(":")[1]).isdecimal():
+            if key and key.startswith(LIST_OPERATION_PREFIX) and (year := key.split(":")[1]).isdecimal():
                 self.imported[payer_id or 0, int(year)] += amount
                 paid = self.by_day[payer_id or 0, day]
                 paid[int(year)] = paid.get(int(year), ZERO) + amount
@@ -177,7 +175,7 @@ class DuesPaymentImporter:
         self._source = source
         self._answers = source.answers
         self._unknown_cells: dict[int, list[str]] = defaultdict(list)
-        self._exemptions: list[_Claim] = []
+        self._exemptions: list[ListedClaim] = []
         self._session = session
         self._today = source.today
         self._headers = source.table.headers
@@ -218,7 +216,7 @@ class DuesPaymentImporter:
         self._was_imported = source.was_imported
         self._payments: dict[int, list[Difference]] = defaultdict(list)
         self._warnings: dict[int, list[str]] = defaultdict(list)
-        self._new: list[tuple[_Claim, Decimal]] = []
+        self._new: list[tuple[ListedClaim, Decimal]] = []
         self._has_announced_credit = False
         self.notes: list[str] = []
         """Remarks about the list as a whole."""
@@ -240,6 +238,10 @@ class DuesPaymentImporter:
     def activity_names(self) -> list[str]:
         return [activity.name for activity in load_activities(self._session, self._period.year)]
 
+    @property
+    def _tells_of_payments(self) -> bool:
+        return bool(self._columns.groups)
+
     def read_price(self, cells: Sequence[str]) -> Decimal | None:
         if self._amount_column is None:
             return self._columns.read_price(cells)
@@ -258,7 +260,7 @@ class DuesPaymentImporter:
         self, iter_lines: Callable[[], Iterable[ListedMember]], new_prices: NewPrices
     ) -> Iterator[tuple[int, LinePaymentsPreview]]:
         """Yield the position and the preview of each line that tells of dues."""
-        if not (self._years or self._columns.groups):
+        if not (self._years or self._tells_of_payments):
             return
         self._new_prices = new_prices
         amounts = self._read_lines(iter_lines())
@@ -268,7 +270,7 @@ class DuesPaymentImporter:
         own_amounts = {ref: amounts[ref] for ref in amounts if not self._has_joint_amount(self._lines[ref])}
         enrolments = ListedEnrolments(self._get_season(year), own_amounts, self._answers)
         self._enrolments = enrolments
-        if self._columns.groups:
+        if self._tells_of_payments:
             self._compare_payments(line for line in iter_lines() if line.may_have_paid)
         if self._source.records_payments is False:
             self._warnings.clear()
@@ -393,13 +395,7 @@ class DuesPaymentImporter:
                         self._left_out.add(member.position)
         for account in self._accounts.values():
             self._preview_account(account)
-        if self._known_count and not self._was_imported:
-            note = ngettext(
-                "{count} payment of this list is already recorded. It is not imported again.",
-                "{count} payments of this list are already recorded. They are not imported again.",
-                self._known_count,
-            )
-            self.notes.append(note)
+        self._note_known_payments()
         if titles := self._format_titles(skipped_columns):
             self.notes.append(
                 _(
@@ -410,6 +406,15 @@ class DuesPaymentImporter:
         if has_entries and not has_paid:
             note = _("No payment was found in {columns}. The text is copied to the records.")
             self.notes.append(note.format(columns=self._format_titles(range(len(self._headers)))))
+
+    def _note_known_payments(self) -> None:
+        if self._known_count and not self._was_imported:
+            note = ngettext(
+                "{count} payment of this list is already recorded. It is not imported again.",
+                "{count} payments of this list are already recorded. They are not imported again.",
+                self._known_count,
+            )
+            self.notes.append(note)
 
     def _can_take(self, member: ListedMember, year: int) -> bool:
         """Return whether a member's dues for a year exist or can be created. Other payments stay as text."""
@@ -447,7 +452,7 @@ class DuesPaymentImporter:
             account.price = _sum_amounts(totals, is_household=is_household)
         # Both people of a split line carry its one amount.
         if not (is_joint and any(claim.member.couple == member.couple for claim in account.claims)):
-            account.claims.append(_Claim(member, entry))
+            account.claims.append(ListedClaim(member, entry))
         return True
 
     def _add_exemption(self, member: ListedMember, entry: ParsedDuesEntry) -> bool:
@@ -456,7 +461,7 @@ class DuesPaymentImporter:
         if not entry.is_exempt or len(member.rate_sharers) > 1 or (due is not None and due.received):
             return False
         if due.amount and not self._was_imported if due is not None else self._find_price(member, entry.year)[0]:
-            self._exemptions.append(_Claim(member, entry))
+            self._exemptions.append(ListedClaim(member, entry))
             label = pgettext("column", "Dues {year}", year=self._years[entry.year].label)
             self._payments[member.position].append(Difference(label=label, before="", after=_("Nothing to pay")))
             return True
@@ -518,7 +523,10 @@ class DuesPaymentImporter:
                 self._warnings[claim.member.position].append(warning)
             else:
                 self._known_count += 1
-        new_total = sum((amount for _claim, amount in amounts), ZERO)
+        self._warn_of_credit(account, dues, sum((amount for _claim, amount in amounts), ZERO))
+
+    def _warn_of_credit(self, account: _Account, dues: Sequence[Any], new_total: Decimal) -> None:
+        owed = account.price
         balance = max((owed or ZERO) - sum(due.received for due in dues), ZERO)
         if owed is not None and new_total > balance:
             self._has_announced_credit = True
@@ -533,7 +541,7 @@ class DuesPaymentImporter:
 
     def _list_new_amounts(
         self, account: _Account, party_ids: Collection[int], ledger: _Ledger
-    ) -> list[tuple[_Claim, Decimal]]:
+    ) -> list[tuple[ListedClaim, Decimal]]:
         """Return each claim with the amount that is not recorded yet.
 
         What is already recorded is taken to be the earliest claims.
@@ -550,7 +558,7 @@ class DuesPaymentImporter:
         if listed != recorded:
             room = max((account.price or ZERO) - listed, ZERO)
             recorded -= min(ledger.sum_earlier_excess(party_ids, account.year), room)
-        amounts: list[tuple[_Claim, Decimal]] = []
+        amounts: list[tuple[ListedClaim, Decimal]] = []
         for claim in claims:
             amount = claim.entry.amount or ZERO
             amounts.append((claim, max(amount - recorded, ZERO)))
@@ -568,7 +576,7 @@ class DuesPaymentImporter:
             details = _("on {date} {how}", date=format_short_date(entry.paid_on), how=details)
         return Difference(label=label, before=before, after=f"{amount_text} {details}".strip())
 
-    def _explain_skipped_payment(self, label: str, account: _Account, claim: _Claim, due: Any) -> str:
+    def _explain_skipped_payment(self, label: str, account: _Account, claim: ListedClaim, due: Any) -> str:
         """Return a warning about a listed payment that adds nothing, or an empty text if it is a plain duplicate."""
         party_id = claim.member.ref
         entry = claim.entry
@@ -667,7 +675,7 @@ class DuesPaymentImporter:
             return {season.year: season.label for season in (self._running, following)}
         return {}
 
-    def _is_estimated(self, claim: _Claim) -> bool:
+    def _is_estimated(self, claim: ListedClaim) -> bool:
         """Return whether a due that does not exist yet may get a reduction that the preview cannot know."""
         year = claim.entry.year
         terms = self._campaigns.get(year) or self._scale
@@ -698,8 +706,7 @@ class DuesPaymentImporter:
     def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
         """Enrol, record the payments, and return why some lines could not be recorded, by position."""
         reasons = self._enrol(unit, new_ids, paid_on)
-        if self._scale is None and self._new_prices.rates:
-            retire_default_category(unit)
+        self._retire_default_rate(unit)
         if not (self._accounts or self._exemptions):
             return {}
         ledger = _Ledger(unit.session, self._years)
@@ -723,7 +730,7 @@ class DuesPaymentImporter:
             elif not self._is_club:
                 unrecorded |= {claim.member.position: reasons.get(party_ids[0], "") for claim in account.claims}
                 continue
-            merged: dict[object, tuple[_Claim, Decimal]] = {}
+            merged: dict[object, tuple[ListedClaim, Decimal]] = {}
             for claim, amount in self._list_new_amounts(account, party_ids, ledger):
                 if amount:
                     key = _build_payment_key(claim)
@@ -742,7 +749,7 @@ class DuesPaymentImporter:
                 commands.append(
                     RecordPayment(
                         party_id=payer_id,
-                        operation=f"{_OPERATION_PREFIX}{account.year}:{uuid4().hex}",
+                        operation=f"{LIST_OPERATION_PREFIX}{account.year}:{uuid4().hex}",
                         paid_on=min(entry.paid_on or paid_on, self._today),
                         amount=amount,
                         method=PaymentMethod.VOUCHER if means_id else entry.method,
@@ -759,6 +766,10 @@ class DuesPaymentImporter:
             amount_text = format_money(credit, self._currency)
             self.notes.append(_("{amount} more than was due is kept as a credit.", amount=amount_text))
         return unrecorded
+
+    def _retire_default_rate(self, unit: WriteUnit) -> None:
+        if self._scale is None and self._new_prices.rates:
+            retire_default_category(unit)
 
     def _enrol(self, unit: WriteUnit, new_ids: Mapping[int, int], paid_on: date) -> dict[int, str]:
         """Create and correct the dues; return why some payers get none, by party id."""
@@ -814,18 +825,18 @@ def _sum_amounts(amounts: Sequence[Decimal], *, is_household: bool) -> Decimal:
     return max(amounts) if is_household else sum(amounts, ZERO)
 
 
-def _build_payment_key(claim: _Claim) -> tuple[object, ...]:
+def _build_payment_key(claim: ListedClaim) -> tuple[object, ...]:
     """Return the same key for the parts of one payment."""
     return claim.member.ref, claim.entry.year, claim.entry.paid_on, claim.entry.cheque_number
 
 
-def _drop_repeated_claims(account: _Account, owed: Decimal | None) -> list[_Claim]:
+def _drop_repeated_claims(account: _Account, owed: Decimal | None) -> list[ListedClaim]:
     """Return the claims that stand for distinct money.
 
     « oui » adds nothing to another claim. A member's amounts add up only if a date or a cheque tells them apart. In a
     household, the amount of the rate counts once, unless the cheques differ.
     """
-    kept: list[_Claim] = []
+    kept: list[ListedClaim] = []
     for claim in [claim for claim in account.claims if claim.entry.amount] or account.claims[:1]:
         entry = claim.entry
         own = [other.entry for other in kept if other.member.ref == claim.member.ref]

@@ -466,7 +466,11 @@ class MemberImportWizard(ModalDialog):
             return
         member_count = self.review_step.count_members_to_import()
         self.next.setText(ngettext("Import {count} member", "Import {count} members", member_count))
-        self.next.setEnabled(is_idle and member_count > 0)
+        report = self.review_step.report
+        has_orders = report is not None and report.payments.has_order_changes
+        if has_orders and not member_count:
+            self.next.setText(_("Import the orders"))
+        self.next.setEnabled(is_idle and (member_count > 0 or has_orders))
 
     # Drag and drop
 

@@ -88,6 +88,14 @@ class ListedOptions:
         if self.remember(ref, "activities", *names) and names != sorted(self._stored_activities.get(ref, {}).values()):
             self.activities[ref] = tuple(names)
 
+    def read_ordered_options(self, ref: int, prices: Mapping[str, Decimal | None], offered: Sequence[str]) -> None:
+        """Give a member the options that she ordered. She keeps the activities that the form did not offer."""
+        taken = {self._matcher.resolve(name, asks=True, price=price) for name, price in prices.items()}
+        stored = set(self.activities.get(ref, self._stored_activities.get(ref, {}).values()))
+        names = taken | (stored - {self._matcher.resolve(name, asks=False) for name in offered})
+        if self.remember(ref, "options", *sorted(taken)) and names != stored:
+            self.activities[ref] = tuple(sorted(names))
+
     def read_discount(self, ref: int, cell: str, header: str) -> None:
         """Read a member's discount. Raises ``UserError`` if it is not understood."""
         discount = parse_discount(cell, header, self._currency)

@@ -82,6 +82,7 @@ from secretariat.features.members.importing.member_comparison import (
 from secretariat.features.members.importing.new_custom_fields import guess_custom_fields
 from secretariat.features.members.importing.newsletter_answers import NEWSLETTER_KEY, StoredNewsletterConsents
 from secretariat.features.members.importing.opt_out_list import match_opt_out_lines
+from secretariat.features.members.importing.order_columns import OrderColumns
 from secretariat.features.members.importing.rate_matching import (
     ACTIVITY_NAMES_KEY,
     RATE_NAMES_KEY,
@@ -130,6 +131,7 @@ from secretariat.features.members.rules.field_definitions_and_defaults import (
     REGISTRY_ID,
     list_fields_tagged,
 )
+from secretariat.formats.statements.bank_keywords import is_refunded
 
 _IDENTIFYING_KEYS = list_fields_tagged(REGISTRY_ID, CONTACT_DETAIL, LOCATION)
 
@@ -167,6 +169,7 @@ class MemberImporter:
             splits=self._decide_split if source.member_kind.has_persons and not self._is_opt_out else None,
         )
         self._fields = load_extra_fields(unit.session)
+        self._orders = OrderColumns(source.table.headers)
         self._drafts = list(self._iter_drafts(reader, self._fields))
         self._file_warnings = reader.column_warnings
         if self._drafts and not self._is_opt_out and not any(draft.name for draft in self._drafts):
@@ -273,11 +276,23 @@ class MemberImporter:
                     draft.values[KEPT_AS_EXTRA], fields, self._today
                 )
                 draft.warnings += tuple(warnings)
+            if self._orders.is_order_list:
+                self._set_aside_gift_or_refund(draft)
             if not draft.reasons or self._is_opt_out:
                 self.deciding.apply(draft, draft.cells or self._source.table.rows[draft.row].cells)
             if spool is not None:
                 draft.spool_large_values(spool)
             yield draft
+
+    def _set_aside_gift_or_refund(self, draft: MemberImportDraft) -> None:
+        """Keep such a line of an order from making a member. Its money is read with the dues."""
+        cells = self._source.table.rows[draft.row].cells
+        if is_refunded(self._orders.get_cell(cells, "status")):
+            draft.reasons = (_("This line was refunded. It adds no member."),)
+            draft.done = _("Refunded")
+        elif self._orders.is_gift_line(cells):
+            draft.reasons = (_("This line is a gift, not a membership."),)
+            draft.done = _("Gift")
 
     def _decide_split(self, draft: MemberImportDraft) -> bool:
         """Return whether to split a line that names two people, and propose it unless an earlier import did it."""
@@ -347,6 +362,8 @@ class MemberImporter:
             activities[self._refs[index]].append(cell)
         for ref, cells in activities.items():
             self._options.read_activities(ref, cells)
+        if self._orders.is_order_list and self._orders.option_names and self._source.member_kind.has_persons:
+            self._read_ordered_options()
         for index, position, cell in self._take_cells(ColumnRole.DISCOUNT):
             title = get_column_title(self._source.table, position)
             try:
@@ -358,6 +375,14 @@ class MemberImporter:
                 )
                 with draft.edit_values():
                     draft.add_note(title, cell)
+
+    def _read_ordered_options(self) -> None:
+        taken: dict[int, dict[str, Decimal | None]] = defaultdict(dict)
+        for index in range(len(self._drafts)):
+            if ref := self._refs.get(self._repeats.get(index, index)):
+                taken[ref] |= self._orders.read_options(self._get_cells(index))
+        for ref, prices in taken.items():
+            self._options.read_ordered_options(ref, prices, self._orders.option_names)
 
     def _read_households(self) -> Iterator[list[int]]:
         """Yield the references of the persons who have the same cell under « Foyer », unless all had it last time."""
@@ -375,6 +400,8 @@ class MemberImporter:
         ref = self._refs[index]
         if not (self._dues and self._has_only_persons):
             return None
+        if self._orders.is_order_list:
+            return self._orders.read_amount(self._get_cells(index), "price")
         if self._options.activities.get(ref) or ref in self._options.discounted_refs:
             return None
         return self._dues.read_price(self._get_cells(index))
@@ -555,6 +582,7 @@ class MemberImporter:
             records_payments=self._mapping.records_dues,
             may_set_amounts=may_set_amounts,
             was_imported=self._source.was_imported,
+            order_columns=self._orders if self._orders.is_order_list else None,
         )
         return next((read(session, source) for read in LISTED_PAYMENTS.all()), None)
 
@@ -712,6 +740,8 @@ class MemberImporter:
         """Build the import report: the status of each line, and notes on the whole file."""
         notes = [*self._source.table.warnings, *self._file_warnings, *(self._dues.notes if self._dues else ())]
         notes += self._iter_decision_notes()
+        if "reference" in self._orders.positions and self._dues and not self._dues.columns:
+            notes.append(_("The amounts of these orders are missing or not understood. No payment is imported."))
         if self._source.was_imported:
             notes.insert(0, _("This file was already imported. Your changes will be kept."))
         if not self._source.table.has_header and not set(_IDENTIFYING_KEYS) & set(self._mapping.keys):

@@ -107,6 +107,8 @@ class ListedPaymentsSummary:
     question: str = ""
     detail: str = ""
     has_undated: bool = False
+    has_order_changes: bool = False
+    """Whether online orders have something to record, such as a refund, even if no member changes."""
     columns: frozenset[int] = frozenset()
 
 

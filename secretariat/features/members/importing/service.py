@@ -170,7 +170,12 @@ class MemberImportService:
             importer = MemberImporter(unit, self._today(unit), self._limit_to_role(command), progress)
             report = importer.build_report(is_written=True)
             check_prices_answered(report)
-            if report.to_create or report.to_change or any(importer.merged.values()):
+            if (
+                report.to_create
+                or report.to_change
+                or report.payments.has_order_changes
+                or any(importer.merged.values())
+            ):
                 importer.write(unit)
                 _save_layout(unit, command, importer)
                 _set_journal_label(unit, report, importer.payments)
@@ -250,7 +255,7 @@ class MemberImportService:
 
 def _set_journal_label(unit: WriteUnit, report: ImportReport, payments: int) -> None:
     created, changed, file = report.to_create, report.to_change, report.file_name
-    if payments:
+    if payments or report.payments.has_order_changes:
         unit.label(
             N_("List “{file}” imported – new: {created}, changed: {changed}, payments: {payments}"),
             file=file,

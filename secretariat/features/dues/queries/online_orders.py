@@ -1,0 +1,101 @@
+"""Load what the book and HelloAsso's two lists have told of each order (decision 080)."""
+
+from collections import defaultdict
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.features.dues.models import Enrolment, OrderItem, OrderRefund
+from secretariat.features.ledger.bank_models import BankLine, BankMatch
+from secretariat.features.ledger.models import Account, Payment, Receivable, Split
+from secretariat.features.ledger.rules import AccountKind, PaymentMethod, ReceivableKind
+
+
+@dataclass(slots=True)
+class OnlineOrder:
+    """Hold one order: ``items`` come from the list of members, ``lines`` and ``refunds`` from the list of payments."""
+
+    reference: str
+    items: list[OrderItem] = field(default_factory=list)
+    lines: list[BankLine] = field(default_factory=list)
+    refunds: list[OrderRefund] = field(default_factory=list)
+    payments: list[Payment] = field(default_factory=list)
+    matches: list[BankMatch] = field(default_factory=list)
+    payer: str = ""
+
+    @property
+    def ordered_on(self) -> date:
+        return self.items[0].ordered_on
+
+    @property
+    def is_online(self) -> bool:
+        return self.items[0].method is PaymentMethod.CARD
+
+    @property
+    def waiting_lines(self) -> list[BankLine]:
+        return [line for line in self.lines if all(match.line_id != line.id for match in self.matches)]
+
+
+def load_orders(session: Session) -> dict[str, OnlineOrder]:
+    """Load by reference the orders that either list has named. Lines that the user ignored are left out."""
+    orders: dict[str, OnlineOrder] = {}
+
+    def get_order(reference: str) -> OnlineOrder:
+        return orders.setdefault(reference, OnlineOrder(reference))
+
+    references: dict[int | None, set[str]] = defaultdict(set)  # by payment id
+    for item in session.scalars(select(OrderItem).where(OrderItem.reference != "").order_by(OrderItem.id)):
+        get_order(item.reference).items.append(item)
+        references[item.payment_id].add(item.reference)
+    for refund in session.scalars(select(OrderRefund).order_by(OrderRefund.id)):
+        get_order(refund.reference).refunds.append(refund)
+    lines = select(BankLine, BankMatch).select_from(BankLine).join(Account).outerjoin(BankMatch)
+    lines = lines.where(Account.kind == AccountKind.ONLINE, BankLine.reference != "")
+    lines = lines.where(BankMatch.id.is_(None) | BankMatch.transaction_id.is_not(None))
+    for line, match in session.execute(lines.order_by(BankLine.booked_on, BankLine.id)):
+        order = get_order(line.reference)
+        order.payer = order.payer or line.payer
+        if line not in order.lines:
+            order.lines.append(line)
+        if match is not None:
+            order.matches.append(match)
+            references[match.transaction_id].add(line.reference)
+    for payment in session.scalars(select(Payment).order_by(Payment.paid_on, Payment.id)):
+        if payment.method is PaymentMethod.CARD and payment.reference in orders and not payment.ticket:
+            references[payment.id].add(payment.reference)
+        for reference in references[payment.id]:
+            orders[reference].payments.append(payment)
+    return orders
+
+
+class UnlinkedPayment(NamedTuple):
+    """Hold what a payment of no known order gave to one due, or to credit if ``year`` is None."""
+
+    payment: Payment
+    year: int | None
+    amount: Decimal
+
+
+def load_unlinked_payments(session: Session, orders: Collection[OnlineOrder]) -> dict[int, list[UnlinkedPayment]]:
+    """Load by member's party id the dues payments that belong to none of the orders, cancelled ones included."""
+    linked_ids = {payment.id for order in orders for payment in order.payments}
+    member_id = func.coalesce(Enrolment.party_id, Receivable.party_id, Payment.party_id)
+    query = (
+        select(member_id, Payment, Enrolment.year, Split.amount)
+        .select_from(Payment)
+        .join(Split, Split.transaction_id == Payment.id)
+        .join(Receivable, Receivable.id == Split.receivable_id)
+        .outerjoin(Enrolment, Enrolment.due_id == Receivable.id)
+        .where(Receivable.kind.in_((ReceivableKind.DUE, ReceivableKind.CREDIT)))
+        .order_by(Payment.cancelled_on.is_not(None), Split.id)
+    )
+    by_member: dict[int, list[UnlinkedPayment]] = defaultdict(list)
+    for party_id, payment, year, amount in session.execute(query):
+        if payment.id not in linked_ids:
+            by_member[party_id].append(UnlinkedPayment(payment, year, amount))
+    return by_member

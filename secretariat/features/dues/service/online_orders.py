@@ -1,0 +1,455 @@
+"""Make the book agree with what HelloAsso's two lists say of an order, whichever came first (decision 080)."""
+
+from collections.abc import Collection, Iterable, Sequence
+from datetime import date
+from decimal import Decimal
+from functools import cached_property
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.text_normalization import name_key
+from secretariat.db.statement_cache import find_record_by, load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
+from secretariat.features.dues.models import LIST_OPERATION_PREFIX, Enrolment, OrderItem, OrderRefund
+from secretariat.features.dues.queries.online_orders import OnlineOrder, load_orders, load_unlinked_payments
+from secretariat.features.ledger.bank_matches import acquire_bank_lock, move_to_account
+from secretariat.features.ledger.bank_models import BankLine, BankMatch
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.models import Payment, Refund, Reversal, Split, Transaction
+from secretariat.features.ledger.mutations import (
+    allocate_anew,
+    move_amounts,
+    refund_credit,
+    replace_splits,
+    reverse_payment,
+)
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.queries.allocations import Allocation, is_of_payments, load_allocations
+from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.receiving import IncomingMoney, receive_money_in_bulk
+from secretariat.features.ledger.rules import ZERO, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.members.models import Party
+from secretariat.features.members.queries import select_absorbed_ids
+from secretariat.features.members.rules import PartyKind
+from secretariat.formats.statements.bank_keywords import parse_campaign_type
+
+_CORRECTION_PREFIX = "order-correction:"
+"""Start of the key of a refund that moved no real money: it takes back instalments that were counted too early."""
+_FORMER_REFERENCE_FIELD = "Référence commande"
+
+
+class OrderRecorder:
+    """Record the money of online orders within one action. ``notes`` tell the user what she did not ask for."""
+
+    def __init__(self, unit: WriteUnit) -> None:
+        acquire_bank_lock(unit)
+        self._unit = unit
+        self._session = unit.session
+        self._today = load_today(unit)
+        self._open_on = load_first_unlocked_date(unit.session)
+        self._currency = load_currency(unit.session)
+        self._gifts_id = load_category_id(unit.session, CategoryKey.GIFTS)
+        self._orders = load_orders(unit.session)
+        self.notes: list[str] = []
+        self.payment_count = 0
+
+    def record_members_list(self, listed: Sequence[OnlineOrder], refunded_item_ids: Collection[int]) -> None:
+        """Record the unsaved items of some orders, whose members are enrolled already, and refund known items."""
+        orders = [self._orders.setdefault(new.reference, OnlineOrder(new.reference)) for new in listed]
+        for order, new in zip(orders, listed, strict=True):
+            if {item.party_id for item in order.items} & {item.party_id for item in new.items}:
+                raise UserError(N_("Somebody has just imported these orders. Import the file again."))
+        # A payment that was matched by its payer's name may be on the due that another order pays.
+        released = [self._release_payments(order) for order in orders]
+        for order in self._orders.values():
+            if items := [item for item in order.items if item.id in refunded_item_ids]:
+                self._refund_items(order, items)
+        for order, new, payments in zip(orders, listed, released, strict=True):
+            order.payer = new.payer or order.payer
+            order.items += map(self._add_item, new.items)
+            for payment in payments:
+                self._give_to_members(order, payment)
+            for item in new.items:
+                if item.payment_id and all(payment.id != item.payment_id for payment in order.payments):
+                    order.payments.append(self._unit.get(Payment, item.payment_id))
+            self._follow_payments_list(order)
+            self._assume_paid(order, [item for item in new.items if item.payment_id is None])
+
+    def record_payments_list(self, refunded: Iterable[tuple[str, date, Decimal]]) -> None:
+        """Record the stored lines of the orders whose members are known.
+
+        Args:
+            refunded: The (order reference, date, amount) of the payments that the file marks as refunded.
+        """
+        for reference, paid_on, amount in refunded:
+            order = self._orders.setdefault(reference, OnlineOrder(reference))
+            if reference and (paid_on, amount) not in [(known.paid_on, known.amount) for known in order.refunds]:
+                order.refunds.append(self._unit.add(OrderRefund(reference=reference, paid_on=paid_on, amount=amount)))
+        self._recognise_former_imports()
+        for order in self._orders.values():
+            if order.items:
+                self._follow_payments_list(order)
+
+    def _recognise_former_imports(self) -> None:
+        """Create the items of the orders that version 1.0.0 imported, which kept their reference in a custom field."""
+        unknown = {key: order for key, order in self._orders.items() if order.waiting_lines and not order.items}
+        if not unknown:
+            return
+        unlinked = load_unlinked_payments(self._session, self._orders.values())
+        for party_id, extra in self._session.execute(select(Party.id, Party.extra).order_by(Party.id)).all():
+            order = unknown.get(str(extra.get(_FORMER_REFERENCE_FIELD, "")))
+            if order is None:
+                continue
+            for payment, year, amount in unlinked.get(party_id, ()):
+                if year and payment.paid_on == order.lines[0].booked_on and payment not in order.payments:
+                    item = OrderItem(
+                        reference=order.reference,
+                        ordered_on=payment.paid_on,
+                        method=PaymentMethod.CARD,
+                        party_id=party_id,
+                        year=year,
+                        amount=amount,
+                        payment_id=payment.id,
+                    )
+                    order.items.append(self._add_item(item))
+                    order.payments.append(payment)
+
+    def _add_item(self, item: OrderItem) -> OrderItem:
+        # The order enrols the member, even while the first instalments pay only for her brother.
+        if enrolment := self._find_enrolment(item):
+            enrolment.is_from_payment = False
+        return self._unit.add(item)
+
+    # The list of members
+
+    def _assume_paid(self, order: OnlineOrder, items: Sequence[OrderItem]) -> None:
+        """Record new items as paid on the day of the order, unless the list of payments covers that day."""
+        days = [*(line.booked_on for line in order.lines), *(refund.paid_on for refund in order.refunds)]
+        if order.is_online and min(days, default=date.max) <= order.ordered_on:
+            return
+        memberships = [item for item in items if not item.is_gift]
+        amount = _sum_amounts(memberships)
+        if order.is_online:
+            amount -= _sum_amounts(line for line in order.lines if line.amount > 0)
+        if amount > 0:
+            payment = self._receive_dues(order, order.ordered_on, amount, memberships)
+            for item in memberships:
+                item.payment_id = payment.id
+        for item in items:
+            if item.is_gift and not any(map(self._sum_gifts, order.payments)):
+                item.payment_id = self._receive_gift(order, order.ordered_on, item.amount).id
+
+    def _release_payments(self, order: OnlineOrder) -> list[Payment]:
+        """Turn into credit, gifts apart, the payments that an order's lines made before its members were known."""
+        matched_ids = {match.transaction_id for match in order.matches}
+        recorded_ids = {match.transaction_id for match in order.matches if match.is_recorded}
+        if recorded_ids and not order.payments:
+            note = _("Order {order} is recorded as other income. Unmatch it in “Bank” and import its payment again.")
+            self.notes.append(note.format(order=order.reference))
+        released = []
+        for payment in order.payments:
+            gift = self._sum_gifts(payment)
+            is_imported = payment.id in matched_ids and payment.reference == order.reference
+            if is_imported and gift < payment.amount and not self._load_repayments([payment]):
+                splits = [SplitDraft(gift, category_id=self._gifts_id), SplitDraft(payment.amount - gift)]
+                allocate_anew(self._unit, payment, splits, self._open_on)
+                released.append(payment)
+        return released
+
+    def _give_to_members(self, order: OnlineOrder, payment: Payment) -> None:
+        gift = self._sum_gifts(payment)
+        splits = self._split_among_dues(order, payment.amount - gift, order.items)
+        allocate_anew(self._unit, payment, [*splits, SplitDraft(gift, category_id=self._gifts_id)], self._open_on)
+
+    def _refund_items(self, order: OnlineOrder, items: Sequence[OrderItem]) -> None:
+        for item in items:
+            item.is_refunded = True
+        payments = [payment for payment in order.payments if payment.cancelled_on is None]
+        if all(item.is_refunded for item in order.items) and all(_is_imported(order, paid) for paid in payments):
+            self._reverse(order, payments, self._today)
+            return
+        for item in items:
+            target = (None, self._gifts_id) if item.is_gift else (self._find_due_id(item), None)
+            rest = item.amount
+            for payment in reversed(payments):
+                allocations = self._load_allocations(payment)
+                parts = _take([paid for paid in allocations if (paid.receivable_id, paid.category_id) == target], rest)
+                if parts:
+                    rest += self._refund(payment, parts, self._today).amount
+            self._note_refund(order, item.amount - rest, self._today)
+
+    # The list of payments
+
+    def _follow_payments_list(self, order: OnlineOrder) -> None:
+        """Give each instalment its payments, and each refund its reversal. A line that fits nothing keeps waiting."""
+        is_cancelled_by_user = bool(order.payments) and all(payment.booked_on is None for payment in order.payments)
+        if not order.is_online or (is_cancelled_by_user and any(item.payment_id for item in order.items)):
+            return
+        if not (order.waiting_lines or order.refunds):
+            return
+        before = self._sum_received(order.payments)
+        for line in order.waiting_lines:
+            if line.amount > 0:
+                gift = parse_campaign_type(line.text)[1]
+                payments = self._record_instalment(order, line.booked_on, line.amount, gift)
+                self._confirm(order, line, [*payments, *self._load_corrections(payments)])
+        # A payment that was refunded before it was ever imported has no line.
+        for refund in order.refunds:
+            if not refund.is_recorded and all(line.booked_on != refund.paid_on for line in order.lines):
+                self._reverse(order, self._record_instalment(order, refund.paid_on, refund.amount, ZERO), self._today)
+            refund.is_recorded = True
+        for line in order.waiting_lines:
+            if line.amount < 0:
+                self._record_refund_line(order, line)
+        if (after := self._sum_received(order.payments)) < before:
+            note = _(
+                "HelloAsso has received {received} for order {order}, not {assumed}. Its payment was corrected.",
+                order=order.reference,
+                received=format_money(after, self._currency),
+                assumed=format_money(before, self._currency),
+            )
+            self.notes.append(note)
+
+    def _record_instalment(self, order: OnlineOrder, day: date, amount: Decimal, gift: Decimal) -> list[Payment]:
+        """Return the payments of one instalment, correcting or adding what is needed; none if the user must decide."""
+        confirmed_ids = {match.transaction_id for match in order.matches}
+        waiting = [payment for payment in order.payments if payment.booked_on and payment.id not in confirmed_ids]
+        assumed = [payment for payment in waiting if any(item.payment_id == payment.id for item in order.items)]
+        is_first = day <= order.ordered_on
+        same_day = [payment for payment in waiting if payment.paid_on == day]
+        if self._sum_received(same_day) == amount:
+            return same_day
+        if self._sum_received(assumed) == amount and (is_first or amount >= _sum_amounts(order.items)):
+            return assumed
+        gifts = [payment for payment in assumed if self._sum_gifts(payment) == payment.amount]
+        dues = [payment for payment in assumed if payment not in gifts]
+        if not is_first:
+            # The list of members counted this instalment with the first.
+            dues = [payment for payment in dues if payment.cancelled_on is None]
+            if not self._reduce(order, dues, min(amount, self._sum_received(dues))):
+                return []
+            return [self._receive_dues(order, day, amount, order.items)]
+        new_gift = ZERO
+        if not any(map(self._sum_gifts, order.payments)):
+            new_gift = min(gift or _sum_amounts(item for item in order.items if item.is_gift), amount)
+        missing = amount - new_gift - self._sum_received(assumed)
+        if missing < 0 and not self._reduce(order, dues, -missing):
+            return []
+        if missing > 0:
+            dues.append(self._receive_dues(order, day, missing, order.items))
+        if new_gift:
+            gifts.append(self._receive_gift(order, day, new_gift))
+        return [payment for payment in (*dues, *gifts) if payment.booked_on]
+
+    def _reduce(self, order: OnlineOrder, payments: Sequence[Payment], excess: Decimal) -> bool:
+        """Take an amount off payments that the list of members assumed, and return whether that was possible."""
+        are_assumed = all(_is_imported(order, payment) and not payment.is_cleared for payment in payments)
+        if not are_assumed or excess > _sum_amounts([*payments, *self._load_repayments(payments)]):
+            return False
+        for payment in reversed(payments):
+            allocations = self._load_allocations(payment)
+            parts = _take(allocations[::-1], excess)
+            taken = _sum_amounts(parts)
+            if not taken:
+                continue
+            excess -= taken
+            if payment.paid_on < self._open_on or find_record_by(self._session, Transaction.payment_id, payment.id):
+                correction = self._refund(payment, parts, max(payment.paid_on, self._open_on))
+                correction.operation = f"{_CORRECTION_PREFIX}{correction.id}"
+                correction.description = _("Instalments not received yet")
+            elif taken == payment.amount:
+                reverse_payment(self._unit, payment, _("Instalments not received yet"), self._today)
+            else:
+                payment.amount -= taken
+                splits = [SplitDraft.from_allocation(paid, paid.amount) for paid in allocations]
+                replace_splits(self._unit, payment, [*splits, *_negate(parts)])
+        return True
+
+    def _record_refund_line(self, order: OnlineOrder, line: BankLine) -> None:
+        # The line of a refund has the opposite id of the line that it takes back as its fingerprint.
+        paid_ids = {match.transaction_id for match in order.matches if match.line_id == -line.fingerprint}
+        payments = [payment for payment in order.payments if payment.id in paid_ids]
+        self._reverse(order, payments, line.booked_on)
+        corrections = self._load_corrections(payments)
+        self._confirm(order, line, [back for back in self._load_repayments(payments) if back not in corrections])
+
+    def _confirm(self, order: OnlineOrder, line: BankLine, transactions: Sequence[Transaction]) -> None:
+        """Match a line with transactions, unless they differ from it or another line has one of them."""
+        is_taken = any(find_record_by(self._session, BankMatch.transaction_id, money.id) for money in transactions)
+        if is_taken or _sum_amounts(transactions) != line.amount:
+            return
+        links = []
+        for transaction in transactions:
+            transaction.is_cleared = True
+            links.append(BankMatch(transaction_id=transaction.id, is_recorded=False))
+            if transfer := move_to_account(self._unit, transaction, line.account_id, self._get_date(line.booked_on)):
+                links.append(BankMatch(transaction_id=transfer.id, is_recorded=True))
+        for rank, match in enumerate(links):
+            match.line_id = line.id
+            match.rank = rank
+            match.matched_by = self._unit.actor
+            match.matched_on = self._today
+            order.matches.append(self._unit.add(match))
+
+    # The book
+
+    def _get_date(self, day: date) -> date:
+        return max(min(day, self._today), self._open_on)
+
+    def _receive_dues(self, order: OnlineOrder, day: date, amount: Decimal, items: Sequence[OrderItem]) -> Payment:
+        member_ids = [item.party_id for item in items if item.party_id]
+        party_id = self._find_payer_id(order)
+        # A credit is its payment's party's, so that must be a member.
+        if member_ids and party_id not in member_ids:
+            party_id = member_ids[0]
+        return self._receive(order, day, party_id, self._split_among_dues(order, amount, items))
+
+    def _receive_gift(self, order: OnlineOrder, day: date, amount: Decimal) -> Payment:
+        """Record a gift apart from the dues, since its tax receipt is for the payer, who may not be a member."""
+        party_id = self._find_payer_id(order)
+        same = select(Payment).filter_by(paid_on=day, amount=amount, party_id=party_id, reference="")
+        for typed in self._session.scalars(same).all():
+            if self._sum_gifts(typed) == amount and (party_id or name_key(typed.payer) == name_key(order.payer)):
+                order.payments.append(typed)
+                return typed
+        return self._receive(order, day, party_id, [SplitDraft(amount, category_id=self._gifts_id)])
+
+    def _receive(self, order: OnlineOrder, day: date, party_id: int | None, splits: Sequence[SplitDraft]) -> Payment:
+        if day < self._open_on:
+            note = _("Payments dated in a locked period are recorded on {day}.", day=format_short_date(self._open_on))
+            if note not in self.notes:
+                self.notes.append(note)
+        values = {
+            "party_id": party_id,
+            "payer": "" if party_id else order.payer or "?",
+            "paid_on": self._get_date(day),
+            "amount": _sum_amounts(splits),
+            "method": order.items[0].method,
+            "reference": order.reference,
+        }
+        # Unlike a typed payment's, these numbers are released if the import is undone.
+        (payment_id,) = receive_money_in_bulk(self._unit, [IncomingMoney(values, splits, order.is_online)])
+        self.payment_count += 1
+        order.payments.append(self._unit.get(Payment, payment_id))
+        return order.payments[-1]
+
+    def _split_among_dues(self, order: OnlineOrder, amount: Decimal, items: Sequence[OrderItem]) -> list[SplitDraft]:
+        """Pay the items' dues in turn, each up to what was ordered for it. The rest is kept as credit."""
+        ordered: dict[int, Decimal] = {}
+        for item in items:
+            if not item.is_refunded and (due_id := self._find_due_id(item)):
+                ordered[due_id] = ordered.get(due_id, ZERO) + item.amount
+        splits = []
+        for due_id, limit in ordered.items():
+            owed, paid = load_amount_and_paid(self._session, due_id)
+            if (part := min(amount, limit, owed - paid)) > 0:
+                splits.append(SplitDraft(part, due_id))
+                amount -= part
+        if amount:
+            splits.append(SplitDraft(amount))
+            note = _("Order {order} pays {amount} more than is due. That is kept as a credit.")
+            self.notes.append(note.format(order=order.reference, amount=format_money(amount, self._currency)))
+        return splits
+
+    def _reverse(self, order: OnlineOrder, payments: Sequence[Payment], day: date) -> None:
+        day = self._get_date(day)
+        total = ZERO
+        for payment in payments:
+            if payment.cancelled_on is None and (rest := _sum_amounts([payment, *self._load_repayments([payment])])):
+                reverse_payment(self._unit, payment, _("Refunded"), self._today, day, PaymentReversal.REFUNDED)
+                total += rest
+        self._note_refund(order, total, day)
+
+    def _refund(self, payment: Payment, parts: Sequence[SplitDraft], day: date) -> Refund:
+        amount = _sum_amounts(parts)
+        move_amounts(self._unit, payment.id, [*_negate(parts), SplitDraft(amount)], day)
+        account_id = payment.account_id if payment.method is PaymentMethod.CARD else None
+        return refund_credit(self._unit, payment.id, amount, day, payment.method, account_id)
+
+    def _note_refund(self, order: OnlineOrder, amount: Decimal, day: date) -> None:
+        if amount:
+            note = _(
+                "A refund of {amount} is recorded on {day} for order {order}. If a member has left, record the "
+                "departure.",
+                amount=format_money(amount, self._currency),
+                day=format_short_date(day),
+                order=order.reference,
+            )
+            self.notes.append(note)
+
+    def _find_enrolment(self, item: OrderItem) -> Enrolment | None:
+        enrolments = load_records_by(self._session, Enrolment.party_id, item.party_id)
+        return next((enrolment for enrolment in enrolments if enrolment.year == item.year), None)
+
+    def _find_due_id(self, item: OrderItem) -> int | None:
+        enrolment = self._find_enrolment(item)
+        return enrolment.due_id if enrolment else None
+
+    def _find_payer_id(self, order: OnlineOrder) -> int | None:
+        """Return the party who paid: the organisation that joins, or else the only one who has the payer's name."""
+        member_ids = [item.party_id for item in order.items if item.party_id]
+        if member_ids and (not order.payer or self._unit.get(Party, member_ids[0]).kind is PartyKind.ORGANISATION):
+            return member_ids[0]
+        namesakes = self._ids_by_name.get(name_key(order.payer), [])
+        namesakes = [party_id for party_id in namesakes if party_id in member_ids] or namesakes
+        return namesakes[0] if len(namesakes) == 1 else None
+
+    @cached_property
+    def _ids_by_name(self) -> dict[str, list[int]]:
+        ids: dict[str, list[int]] = {}
+        query = select(Party.id, Party.name).where(Party.id.not_in(select_absorbed_ids()))
+        for party_id, name in self._session.execute(query):
+            ids.setdefault(name_key(name), []).append(party_id)
+        return ids
+
+    def _load_allocations(self, payment: Payment) -> list[Allocation]:
+        return load_allocations(self._session, is_of_payments([payment.id]))
+
+    def _sum_gifts(self, payment: Payment) -> Decimal:
+        """Return the gift that a payment brought, even if it was refunded since; zero if it was a mistake."""
+        splits = load_records_by(self._session, Split.transaction_id, payment.id) if payment.booked_on else []
+        return _sum_amounts(split for split in splits if split.category_id == self._gifts_id)
+
+    def _load_repayments(self, payments: Sequence[Payment]) -> list[Transaction]:
+        return [
+            later
+            for payment in payments
+            for later in load_records_by(self._session, Transaction.payment_id, payment.id)
+            if isinstance(later, Refund | Reversal)
+        ]
+
+    def _load_corrections(self, payments: Sequence[Payment]) -> list[Transaction]:
+        repayments = self._load_repayments(payments)
+        return [later for later in repayments if (later.operation or "").startswith(_CORRECTION_PREFIX)]
+
+    def _sum_received(self, payments: Sequence[Payment]) -> Decimal:
+        """Return what payments brought in, before any real refund."""
+        booked = [payment for payment in payments if payment.booked_on]
+        return _sum_amounts([*booked, *self._load_corrections(booked)])
+
+
+def _is_imported(order: OnlineOrder, payment: Payment) -> bool:
+    """Return whether an import made a payment. One that the user typed is never changed."""
+    return payment.reference == order.reference or (payment.operation or "").startswith(LIST_OPERATION_PREFIX)
+
+
+def _sum_amounts(rows: Iterable[OrderItem | BankLine | Transaction | Split | SplitDraft]) -> Decimal:
+    return sum((row.amount for row in rows), ZERO)
+
+
+def _negate(splits: Sequence[SplitDraft]) -> list[SplitDraft]:
+    return [split._replace(amount=-split.amount) for split in splits]
+
+
+def _take(allocations: Sequence[Allocation], amount: Decimal) -> list[SplitDraft]:
+    """Return the first parts of some allocations that add up to an amount, or all of them if they fall short."""
+    parts = []
+    for allocation in allocations:
+        if (part := min(allocation.amount, amount)) > 0:
+            parts.append(SplitDraft.from_allocation(allocation, part))
+            amount -= part
+    return parts

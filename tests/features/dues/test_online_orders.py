@@ -1,0 +1,235 @@
+"""A HelloAsso order is counted once, whichever of its files is imported, and however often."""
+
+from datetime import UTC, date, datetime
+from decimal import Decimal
+from itertools import permutations
+from typing import Any
+
+import pytest
+from sqlalchemy import select
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.bank.service import BankService
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.queries.payments_and_credits import load_called_dues
+from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.ledger.models import Payment
+from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.members.importing.rows import ImportReport, RateAnswer
+from secretariat.features.members.models import Party
+from secretariat.features.members.queries.dues_options import load_discounts
+from tests.helpers.club import create_club
+from tests.helpers.services.bank_sample import accept_first_proposals
+from tests.helpers.services.online_orders import (
+    OrderedMember,
+    SampleOrder,
+    build_members_list,
+    build_payments_list,
+    import_members_list,
+    import_payout,
+)
+from tests.helpers.tables import assert_undoable
+
+DAY = date(2026, 9, 14)
+OCTOBER = date(2026, 10, 14)
+NOVEMBER = date(2026, 11, 14)
+CHLOE = OrderedMember("Chloé Petit", "Enfant", 80)
+DAVID = OrderedMember("David Petit", "Enfant", 80)
+FAMILY = SampleOrder(9001, DAY, "Sophie Roux", [CHLOE, DAVID], gift=10)
+SPREAD = FAMILY._replace(instalments=[(DAY, 60), (OCTOBER, 50), (NOVEMBER, 50)])
+
+
+def order_adult(reference: int, name: str, **more: Any) -> SampleOrder:
+    return SampleOrder(reference, DAY, name, [OrderedMember(name, "Adulte", 120, **more)])
+
+
+class Club:
+    def __init__(self, app: Application) -> None:
+        self.app = app
+        self.bank = app.service(BankService)
+        self.go_to(2026, 11, 25)
+        create_club(app, (Rate(name="Adulte", amount=Decimal(120)), Rate(name="Enfant", amount=Decimal(80))))
+
+    def go_to(self, year: int, month: int, day: int) -> None:
+        self.app.store.clock = FixedClock(datetime(year, month, day, 10, tzinfo=UTC))
+
+    def import_members(self, *orders: SampleOrder, with_gifts: bool = True, **answers: Any) -> ImportReport:
+        activities = {"Piano": RateAnswer(name="Piano", amount=Decimal(150))}
+        content = build_members_list(*orders, with_gifts=with_gifts)
+        return import_members_list(self.app, content, activities=activities, **answers)
+
+    def import_payments(self, *orders: SampleOrder) -> str:
+        return " ".join(self.bank.import_file(build_payments_list(*orders)).order_notes)
+
+    def add_adult(self, first_name: str, last_name: str) -> int:
+        import_members_list(self.app, f"Nom;Prénom;Tarif\n{last_name};{first_name};Adulte\n".encode())
+        return max(row.id for row in self.app.overview.rows())
+
+    def figures(self, year: int = 2026) -> dict[str, Decimal]:
+        """Return the balances, the income and the credits that are not zero, by name."""
+        report = self.app.ledger.report(year)
+        figures = {row.name: row.closing for row in report.accounts} | {"credits": report.credits}
+        figures |= {row.name: row.amount for row in report.categories}
+        return {name: amount for name, amount in figures.items() if amount}
+
+    def dues(self, year: int = 2026) -> dict[str, tuple[Decimal, Decimal]]:
+        """Return what is asked and received, by first name."""
+        with self.app.store.read() as unit:
+            dues = load_called_dues(unit.session, [year]).values()
+            return {unit.get(Party, due.party_id).first_name: (due.amount, due.received) for due in dues}
+
+
+@pytest.fixture
+def club(app: Application) -> Club:
+    return Club(app)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("files", list(permutations(("members", "payments", "payout"))), ids="-".join)
+def test_three_files_in_any_order_and_twice_give_the_same_accounts(club: Club, files: tuple[str, ...]) -> None:
+    orders = [
+        FAMILY,
+        order_adult(9002, "Fabien Leroy", options={"Piano": 150})._replace(instalments=[(DAY, 90), (OCTOBER, 90)]),
+        order_adult(9003, "Eva Cazenave", promo=20),
+        order_adult(9004, "Hugo Blanc")._replace(method="Espèce"),
+        order_adult(9005, "Karim Garnier")._replace(status="Remboursé"),
+    ]
+    club.add_adult("Sophie", "Roux")  # her own due is proposed for what she paid for her children
+    for _twice in range(2):
+        for file in files:
+            if file == "members":
+                club.import_members(*orders, with_gifts=False)
+            elif file == "payout":
+                import_payout(club.app, date(2026, 10, 13), 360)
+            else:
+                club.import_payments(*orders)
+                if proposed := [row for row in club.bank.unmatched_lines() if row.proposals]:
+                    accept_first_proposals(club.app, *proposed)
+        assert club.figures() == {"Banque": 360, "HelloAsso": 90, "Caisse": 120, "Cotisations": 560, "Dons": 10}
+        assert club.dues() == {
+            "Sophie": (120, 0),
+            "Chloé": (80, 80),
+            "David": (80, 80),
+            "Fabien": (270, 180),
+            "Eva": (100, 100),
+            "Hugo": (120, 120),
+        }
+        assert club.bank.unmatched_lines() == ()
+
+
+def test_members_list_alone_makes_one_payment_and_a_gift_of_the_payer(club: Club) -> None:
+    report = club.import_members(FAMILY)
+    assert (report.new_fields, report.warnings) == ((), 0)
+    import_payout(club.app, OCTOBER, 170)
+    assert club.figures() == {"Banque": 170, "Cotisations": 160, "Dons": 10}
+    with club.app.store.read() as unit:
+        payments = unit.session.execute(select(Payment.amount, Payment.payer).order_by(Payment.id))
+        assert list(map(tuple, payments)) == [(160, ""), (10, "Sophie Roux")]
+
+
+def test_gift_on_a_line_of_its_own_is_no_member(club: Club) -> None:
+    club.import_members(FAMILY._replace(gift=0, members=[OrderedMember("Sophie Roux", "Don", 15), CHLOE]))
+    assert club.dues() == {"Chloé": (80, 80)}
+    assert club.figures() == {"HelloAsso": 95, "Cotisations": 80, "Dons": 15}
+
+
+def test_promotion_code_is_a_discount_for_one_season(club: Club) -> None:
+    club.import_members(order_adult(1, "Eva Cazenave", promo=120), has_lasting_discounts=True)
+    assert club.dues() == {"Eva": (0, 0)}
+    with club.app.store.read() as unit:
+        assert [discount.year for discount in load_discounts(unit.session).values()] == [2026]
+
+
+@pytest.mark.both_databases
+def test_each_list_is_one_undo_step(club: Club) -> None:
+    assert_undoable(club.app, lambda: club.import_members(SPREAD))
+    assert_undoable(club.app, lambda: club.import_payments(SPREAD))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("is_locked", "ranks"), [(False, (0, 1, 2)), (True, (0, 1, 2)), (True, (2, 0, 1))])
+def test_monthly_lists_of_instalments_add_up_to_the_order(club: Club, is_locked: bool, ranks: tuple[int, ...]) -> None:
+    club.import_members(SPREAD)
+    if is_locked:
+        club.app.closing.lock(date(2026, 9, 30))
+    for rank in ranks:
+        notes = club.import_payments(SPREAD._replace(instalments=[SPREAD.instalments[rank]]))
+        assert ("corrigé" in notes) == (rank == 0)
+    assert club.figures() == {"HelloAsso": 170, "Cotisations": 160, "Dons": 10}
+    assert club.bank.unmatched_lines() == ()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("steps", ["mMP", "mPM", "Pm", "mpMP", "mpPm", "pPm", "mMpP"])
+def test_refund_is_recorded_once_from_either_list(club: Club, steps: str) -> None:
+    """The letters stand for the lists of members and of payments, in capitals once the order is refunded."""
+    for step in steps:
+        order = FAMILY._replace(status="Remboursé" if step.isupper() else "")
+        if step in "mM":
+            club.import_members(order)
+        else:
+            club.import_payments(order)
+    assert club.figures() == {}
+    assert club.dues() == {"Chloé": (80, 0), "David": (80, 0)}
+    assert club.bank.unmatched_lines() == ()
+
+
+def test_refund_of_one_member_leaves_the_rest_of_the_order(club: Club) -> None:
+    club.import_members(FAMILY)
+    for _twice in range(2):
+        club.import_members(FAMILY._replace(members=[CHLOE, DAVID._replace(status="Remboursé")]))
+    assert club.dues() == {"Chloé": (80, 80), "David": (80, 0)}
+    assert club.figures() == {"HelloAsso": 90, "Cotisations": 80, "Dons": 10}
+
+
+def test_summer_orders_stay_in_their_season(club: Club) -> None:
+    club.import_members(FAMILY)
+    june = FAMILY._replace(reference=601, day=date(2027, 6, 20), gift=0)
+    club.go_to(2027, 6, 25)
+    assert club.import_members(june).season.left_out_count == 2
+    club.import_members(june, year=2027)
+    club.go_to(2027, 9, 5)
+    club.import_members(june, order_adult(602, "Hana Henry")._replace(day=date(2027, 8, 26)))
+    assert club.dues(2027) == {"Chloé": (80, 80), "David": (80, 80), "Hana": (120, 120)}
+    assert "Hana" not in club.dues(2026)
+    assert club.figures(2026) == {"HelloAsso": 450, "Cotisations": 160, "Dons": 10}
+
+
+def test_known_order_under_another_name_adds_no_money(club: Club) -> None:
+    club.import_members(order_adult(1, "Eva Cazenave"))
+    club.import_members(order_adult(1, "Hugo Blanc"))
+    assert club.figures()["HelloAsso"] == 120
+
+
+@pytest.mark.parametrize("with_members", [True, False])
+def test_order_imported_without_its_reference_is_not_counted_again(club: Club, with_members: bool) -> None:
+    former = build_members_list(FAMILY, with_gifts=False).replace("Référence commande".encode(), b"Lot")
+    import_members_list(club.app, former)
+    with club.app.store.write("") as unit:
+        for party in unit.session.scalars(select(Party)):
+            party.extra = {"Référence commande": "9001"}
+    if with_members:
+        club.import_members(FAMILY, with_gifts=False)
+        assert club.figures() == {"Banque": 160, "Cotisations": 160}
+    club.import_payments(FAMILY)
+    assert club.figures() == {"HelloAsso": 170, "Cotisations": 160, "Dons": 10}
+
+
+@pytest.mark.parametrize(("method", "cell"), [(PaymentMethod.CHEQUE, "Chèque"), (PaymentMethod.CARD, "Carte bancaire")])
+def test_order_that_was_typed_is_not_counted_again(club: Club, method: PaymentMethod, cell: str) -> None:
+    party_id = club.add_adult("Hugo", "Blanc")
+    club.app.dues.record_payment(RecordPayment(party_id=party_id, paid_on=OCTOBER, amount=Decimal(120), method=method))
+    report = club.import_members(order_adult(1, "Hugo Blanc")._replace(method=cell))
+    assert "14/10/2026" in report.lines[0].warnings[0]
+    assert len(club.app.dues.payments()) == 1
+
+
+@pytest.mark.parametrize(
+    ("written", "instead"), [("120,00", "à voir"), ("Carte bancaire", "Autre"), ("Montant tarif", "Valeur")]
+)
+def test_money_that_is_not_understood_is_reported(club: Club, written: str, instead: str) -> None:
+    content = build_members_list(order_adult(1, "Hugo Blanc")).replace(written.encode(), instead.encode())
+    report = import_members_list(club.app, content)
+    assert "pas reconnu" in " ".join((*report.notes, *report.lines[0].warnings))
+    assert club.figures() == {}
