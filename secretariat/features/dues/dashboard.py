@@ -225,7 +225,8 @@ def iter_call_todos(
 ) -> Iterator[TodoItem]:
     """Yield to-do items for the campaign to open, the call letters to write and the members not called yet."""
     latest = max((campaign.year for campaign in detail.campaigns), default=0)
-    if (campaign := detail.campaign) is not None and _needs_call_letters(campaign, mailings, today):
+    unsent = _describe_unsent_calls(detail)
+    if (campaign := detail.campaign) is not None and unsent and _needs_call_letters(campaign, mailings, today):
         title = _("Send the {year} dues requests", year=campaign.label)
         yield TodoItem(
             key="calls",
@@ -234,7 +235,7 @@ def iter_call_todos(
             icon="send",
             tone="warn",
             title=title,
-            detail=_("No request has been sent yet"),
+            detail=unsent,
             verb=_("Write"),
             route=SendDuesCallRoute(campaign.year),
         )
@@ -279,6 +280,18 @@ def iter_call_todos(
             verb=_("Prepare"),
             route=NewCampaignRoute(),
         )
+
+
+def _describe_unsent_calls(detail: CampaignDetail) -> str:
+    """Say who is left to write to while no call letter was written; empty if invoices took the place of them all."""
+    if not any(due.is_invoice_mailed for due in detail.rows):
+        return _("No request has been sent yet")
+    count = sum(due.balance > 0 and not (due.is_invoice_mailed or due.has_left) for due in detail.rows)
+    if not count:
+        return ""
+    return ngettext(
+        "{count} member was sent no request or invoice", "{count} members were sent no request or invoice", count
+    )
 
 
 def _needs_call_letters(campaign: CampaignRow, mailings: Iterable[MailingRow], today: date) -> bool:

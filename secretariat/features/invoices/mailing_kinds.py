@@ -8,7 +8,11 @@ from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.features.dues.mailing_kinds import find_dues_field_route
-from secretariat.features.dues.queries.letter_recipients_and_staleness import has_cancelled_invoice, has_debt_changed
+from secretariat.features.dues.queries.letter_recipients_and_staleness import (
+    has_cancelled_invoice,
+    has_due_or_payment_changed,
+)
+from secretariat.features.dues.service.campaigns import on_calls_sent
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, DUES_INVOICE
 from secretariat.features.mail.composer_hookspecs import LetterTemplate
@@ -30,7 +34,8 @@ _declare = partial(LetterTemplate, group=N_("Dues"), iter_samples=_iter_samples,
 KINDS = (
     _declare(
         template=DUES_INVOICE,
-        stale_checks={has_cancelled_invoice: StaleReason.OWED, has_debt_changed: StaleReason.OWED},
+        stale_checks={has_cancelled_invoice: StaleReason.OWED, has_due_or_payment_changed: StaleReason.OWED},
+        on_sent=on_calls_sent,
     ),
     _declare(template=DUES_CREDIT_NOTE),
 )

@@ -42,6 +42,7 @@ from secretariat.features.ledger.queries.allocations import (
 from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.rules import ZERO
 from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.rules import UNDELIVERED_STATES, MessageState
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.rules import ENDED
 
@@ -134,7 +135,7 @@ def load_due_rows(
             reminded,
             held_until,
             has_membership,
-            invoiced,
+            invoiced.label("invoice"),
             Due.origin,
             is_shared_due(),
             exists().where(Instalment.due_id == Due.id),
@@ -151,6 +152,7 @@ def load_due_rows(
     changes = _load_adjustments(session, on, conditions) if any(row[-1] for row in records) else {}
     instalments = load_instalment_plans(session, on, *conditions) if any(row[-2] for row in records) else {}
     covered = load_covered_members(session, *conditions) if any(row[-3] for row in records) else {}
+    mailed = load_invoice_mail_dates(session) if any(row.invoice for row in records) else {}
     cached_normalize = cache(normalize)
     rows: list[DueRow] = []
     for (
@@ -229,8 +231,8 @@ def load_due_rows(
                 if is_cancelled
                 else compute_single_due_status(amount, received, term if parts else last_day, on, held),
                 last_paid_on=last_paid_on,
-                last_sent_on=sent_on,
-                awaits_call=origin is DuesOrigin.UNCALLED and sent_on is None,
+                last_sent_on=mailed.get(id_) or sent_on,
+                awaits_call=origin is DuesOrigin.UNCALLED and not (mailed.get(id_) or sent_on),
                 reminded_on=reminded_on
                 if reminded_on is not None
                 and (reminded_on > due_on or (reminded_on == due_on and origin is DuesOrigin.AUTOMATIC))
@@ -242,6 +244,8 @@ def load_due_rows(
                 has_left=not is_member,
                 is_cancelled=is_cancelled,
                 invoice=invoice or "",
+                is_invoice_mailed=id_ in mailed,
+                invoice_sent_on=mailed.get(id_),
                 lines=lines,
                 is_automatic=origin is DuesOrigin.AUTOMATIC,
                 covered=others,
@@ -254,6 +258,17 @@ def load_due_rows(
             )
         )
     return tuple(rows)
+
+
+def load_invoice_mail_dates(session: Session) -> dict[int, date | None]:
+    """Load by receivable id the date on which its invoice in force was last sent; None while it waits to be."""
+    query = (
+        select_invoiced(InvoiceItem.receivable_id, func.max(Message.sent_on))
+        .join(Message, Message.paper == Invoice.number)
+        .where(Message.state.not_in(UNDELIVERED_STATES | {MessageState.WITHDRAWN}))
+        .group_by(InvoiceItem.receivable_id)
+    )
+    return dict(session.execute(query).all())
 
 
 def _load_adjustments(

@@ -295,9 +295,14 @@ def load_reminders_stamp(session: Session, excluded_id: int = 0) -> str:
     return str(session.scalar(query.where(*conditions, Mailing.id != excluded_id)) or "")
 
 
-def has_debt_changed(outgoing: PendingMessage) -> bool:
+def has_due_or_payment_changed(outgoing: PendingMessage) -> bool:
     """Return whether the recipients' dues or payments changed after the message was written."""
-    if any(outgoing.has_changed(kind, kind.party_id.in_(outgoing.party_ids)) for kind in (Due, Payment)):
+    return any(outgoing.has_changed(kind, kind.party_id.in_(outgoing.party_ids)) for kind in (Due, Payment))
+
+
+def has_debt_changed(outgoing: PendingMessage) -> bool:
+    """Return whether the dues that a message asks for may no longer be owed as it says."""
+    if has_due_or_payment_changed(outgoing):
         return True
     # An automatic due that is not owed after all is deleted, or handed to another member of the household.
     return has_automatic_dues(outgoing.session) and not load_open_charges(outgoing.session, outgoing.party_ids)

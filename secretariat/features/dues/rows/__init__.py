@@ -89,6 +89,8 @@ class DueRow:
     reason: str
     search_key: str
     invoice: str = ""  # number of the uncancelled invoice
+    is_invoice_mailed: bool = False  # it was sent, or is waiting to be
+    invoice_sent_on: date | None = None
     reduction_percent: int | None = None
     is_automatic: bool = False  # owed without a call
     awaits_call: bool = False  # enrolled outside the call, and sent none since

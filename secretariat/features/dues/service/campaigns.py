@@ -21,6 +21,7 @@ from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
 from secretariat.features.dues.models import Campaign, Due, Enrolment, Scale
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
+from secretariat.features.dues.queries.due_balances import load_invoice_mail_dates
 from secretariat.features.dues.queries.letter_recipients_and_staleness import load_reminders_stamp
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.queries.season_list import refresh_season_list
@@ -190,11 +191,11 @@ def check_no_concurrent_reminders(unit: WriteUnit, mailing: Mailing, stamp: str)
 
 
 def on_calls_sent(unit: WriteUnit, mailing: Mailing) -> None:
-    """Update a campaign after some of its calls for dues were sent.
+    """Update a campaign after some of its calls for dues or invoices were sent.
 
-    The campaign can no longer be undone, and is marked as sent once every debtor has been sent a call.
+    The campaign can no longer be undone, and is marked as sent once every debtor has been sent one or the other.
     """
-    if mailing.kind != CALL or (campaign := unit.session.get(Campaign, mailing.about_id)) is None:
+    if mailing.about_id is None or (campaign := unit.session.get(Campaign, mailing.about_id)) is None:
         return
     messages = (
         select(Message.party_id, Message.sent_on)
@@ -202,6 +203,10 @@ def on_calls_sent(unit: WriteUnit, mailing: Mailing) -> None:
         .where(Mailing.kind == CALL, Mailing.about_id == campaign.id)
     )
     sent_dates = {party_id: sent_on for party_id, sent_on in unit.session.execute(messages) if sent_on is not None}
+    invoice_dates = load_invoice_mail_dates(unit.session)
+    for due_id, party_id in unit.session.execute(select(Due.id, Due.party_id).where(Due.campaign_id == campaign.id)):
+        if invoice_sent_on := invoice_dates.get(due_id):
+            sent_dates.setdefault(party_id, invoice_sent_on)
     ledger = DuesBalanceSql(LATEST, Due.campaign_id == campaign.id)
     debtor_ids = ledger.select_dues(Due.party_id).where(is_due_active(), ledger.amount > ledger.paid)
     if not sent_dates:

@@ -405,7 +405,9 @@ def _format_unsent_calls_warning(session: Session, late: Iterable[DueRow]) -> st
     The calls may have been sent by other means.
     """
     last = next(iter(queries.load_campaign_rows(session)), None)
-    if last is None or last.is_automatic or last.sent_on is not None or all(due.year != last.year for due in late):
+    if last is None or last.is_automatic or last.sent_on is not None:
+        return ""
+    if all(due.year != last.year or due.is_invoice_mailed for due in late):
         return ""
     mailings = select(Mailing.id).filter_by(kind=DUES_CALL.name, about_id=last.id).limit(1)
     warning = _(
@@ -479,6 +481,10 @@ def _find_call_exclusion(debtor: Debtor, previous: MessageRow | None, due: DueRo
         if previous.sent_on is None:
             return N_("a dues request is waiting to be sent"), {}
         return N_("dues request sent on {date}"), {"date": format_date(previous.sent_on)}
+    if due.invoice_sent_on is not None:
+        return N_("invoice sent on {date}"), {"date": format_date(due.invoice_sent_on)}
+    if due.is_invoice_mailed:
+        return N_("an invoice is waiting to be sent"), {}
     if due.standing is DuesStatus.LATE and not (due.is_automatic or due.awaits_call):
         return N_("late since {date}: send a reminder instead"), {"date": format_date(due.due_on)}
     return None

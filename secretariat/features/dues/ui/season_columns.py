@@ -217,6 +217,10 @@ def _format_follow_up(due: DueRow, today: date, *, has_calls: bool) -> str:
         return ""
     if due.last_paid_on is not None:
         return _("Received · {day}", day=format_short_day_month(due.last_paid_on, today))
+    if due.invoice_sent_on is not None:
+        return _("Invoice sent · {day}", day=format_short_day_month(due.invoice_sent_on, today))
+    if due.invoice:
+        return _("Invoice issued")
     if due.last_sent_on is None:
         return _("Calculated · {day}", day=format_short_day_month(due.called_on, today))
     return _("Request · {day}", day=format_short_day_month(due.last_sent_on, today))
