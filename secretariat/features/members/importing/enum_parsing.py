@@ -112,6 +112,7 @@ _ROLES = {
     "facturation": ContactRoleKind.INVOICING,
     "comptabilite": ContactRoleKind.INVOICING,
 }
+_ACCOUNTS_WORDS = frozenset(("compta", "comptable", "comptabilite", "facturation"))
 _KINDS = {
     "mor": PartyKind.ORGANISATION,
     "company": PartyKind.ORGANISATION,
@@ -232,6 +233,13 @@ def parse_party_kind(text: str) -> PartyKind | None:
 
 def parse_channel(text: str) -> Channel | None:
     return _parse_choice(text, CHANNEL_LABELS, _CHANNELS)
+
+
+def is_accounts_function(text: str) -> bool:
+    """Return whether a contact's function, such as « Responsable comptable », is to handle the company's invoices."""
+    words = split_words(text)
+    # An « expert-comptable » keeps the accounts of the firm's clients.
+    return not _ACCOUNTS_WORDS.isdisjoint(words) and not any(word.startswith("expert") for word in words)
 
 
 def parse_contact_roles(text: str) -> tuple[ContactRoleKind, ...] | None:

@@ -23,7 +23,7 @@ from secretariat.features.members.importing.address_parsing import (
     normalize_draft_address,
 )
 from secretariat.features.members.importing.couples import WHOLE_NAME_KEYS
-from secretariat.features.members.importing.enum_parsing import infer_state_from_remark
+from secretariat.features.members.importing.enum_parsing import infer_state_from_remark, is_accounts_function
 from secretariat.features.members.importing.importable_fields import BY_KEY
 from secretariat.features.members.importing.imported_line_draft import NO_NAMES, MemberImportDraft
 from secretariat.features.members.rules import AddressKind, ContactRoleKind, PartyKind, State, adapt_state_to_kind
@@ -441,6 +441,8 @@ def _build_contacts(draft: MemberImportDraft, territory: Territory, columns: Imp
             continue
         if number == 1 and f"{prefix}roles" not in columns.has_roles:
             fields["roles"] = (ContactRoleKind.REPRESENTATIVE,)
+        if f"{prefix}roles" not in columns.has_roles and is_accounts_function(fields.get("function", "")):
+            fields["roles"] = (*fields.get("roles", ()), ContactRoleKind.INVOICING)
         if not columns.has_contact_details:
             _give_personal_details(values, fields, is_only_contact=len(people) == 1)
         contacts.append(NewContact(**fields))

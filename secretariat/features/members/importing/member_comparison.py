@@ -93,12 +93,13 @@ def compare_contact(change: MemberImportUpdate, contact: NewContact, with_roles:
         return
     if row is None:
         if not with_roles and _find_representative(people):
-            contact = replace(contact, roles=())
+            contact = replace(contact, roles=tuple(role for role in contact.roles if role is ContactRoleKind.INVOICING))
         change.new_contacts.append(contact)
         names = f"{contact.first_name or '—'} / {contact.last_name}"
         parts = (
             names,
             contact.function,
+            _("receives the invoices") if ContactRoleKind.INVOICING in contact.roles else "",
             contact.email,
             locale_formatting.format_phone(contact.phone),
             locale_formatting.format_phone(contact.mobile),
