@@ -140,7 +140,8 @@ class RowAnonymizer:
         if fact.policy is ErasurePolicy.ERASED:
             return get_erased_value(fact.column)
         if spec.kind is Invoice:
-            return {"name": self.pseudonyms[owner], "parties": [], "lines": value["lines"]}
+            lines = [[self.scan.traces.redact(text, self.pseudonyms, owner), net] for text, net in value["lines"]]
+            return {"name": self.pseudonyms[owner], "parties": [], "lines": lines}
         return normalize(self.pseudonyms[owner]) if name == Party.sort_key.key else self.pseudonyms[owner]
 
 
