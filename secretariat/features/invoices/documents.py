@@ -29,6 +29,9 @@ class InvoiceLetters(LetterCorrespondence):
     invoices: Mapping[int, InvoiceRow]
     debts: Mapping[int, InvoicedDebt]
 
+    def is_member(self, addressee: Addressee) -> bool:
+        return bool(addressee.number)
+
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Build the template values for the invoice's number, amounts, deadline and credit note details."""
         invoice = self.invoices[addressee.party_id]

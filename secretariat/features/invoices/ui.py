@@ -114,6 +114,9 @@ class InvoicesPage(ListPage[ListedInvoice]):
             actions.append((title, partial(print_copy, is_updated=True), True))
         if invoice.is_active:
             actions.append((_("Cancel the invoice by a credit note…"), partial(self._cancel, row), self.permission))
+        elif row.debt.is_invoiceable:
+            route = InvoiceReceivablesRoute(invoice.receivable_ids)
+            actions.append((_("Invoice again…"), partial(self.go_to, route), self.permission))
         if row.is_for_member:
             actions.append((_("Open the record"), partial(context.go_to, MemberRoute(invoice.party_id)), True))
         return actions
@@ -133,18 +136,20 @@ class InvoicesPage(ListPage[ListedInvoice]):
 
     @needs(Permission.MONEY)
     def _offer_invoices(self, route: InvoiceReceivablesRoute, debts: Sequence[InvoicedDebt], book: InvoiceBook) -> None:
-        offered = [debt for debt in debts if debt.is_invoiceable] or debts  # the service says why not
-        if not offered:
-            asked_ids = set(route.receivable_ids)
-            issued = (row.id for row in book.rows if row.is_active and asked_ids.intersection(row.receivable_ids))
-            self.select_row(next(issued, 0))
+        asked_ids = set(route.receivable_ids)
+        issued_ids = [row.id for row in book.rows if row.is_active and asked_ids.intersection(row.receivable_ids)]
+        offered = [debt for debt in debts if debt.is_invoiceable]
+        if issued_ids and not offered:
+            self.select_row(issued_ids[0])
+            return
+        if not debts:
             return
 
         def on_issued(invoice_ids: tuple[int, ...]) -> None:
             self.select_row(invoice_ids[-1])
             _send_invoices(self.context, invoice_ids)
 
-        form = build_invoice_form(offered, book, self.context)
+        form = build_invoice_form(offered or debts, book, self.context)  # the service says why there is nothing
         self.pane.show_form(form, self.context.opened.service(InvoicesService).issue_invoices, on_issued)
 
     def _cancel(self, row: ListedInvoice) -> None:
@@ -361,6 +366,9 @@ def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: Form
     form.add(
         "is_still_owed", _("Is the amount still owed?"), ComboField(answers), missing=_("Say if it is still owed.")
     )
+    if len(invoice.receivable_ids) > 1:
+        hint = _("To remove a single place, cancel that registration in the event instead.")
+        form.add_widget(label(hint, "small", wrap=True))
     total = format_money(invoice.total, currency_code)
     sentence = _(
         "The credit note cancels all of invoice {number} of {total}, issued to {name}.",

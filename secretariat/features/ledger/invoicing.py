@@ -10,12 +10,14 @@ from sqlalchemy import select
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.change_journal import RowChange
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import add_switch_hint, load_today
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
+from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 
 INVOICES_COUNTER = "dues.credit_invoices"
 
@@ -25,10 +27,19 @@ class InvoiceImmutableError(UserError):
 
 
 def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
-    """Undo invoices by credit notes; being numbered, they are never deleted."""
+    """Undo invoices by credit notes, after asking; being numbered, they are never deleted."""
     active_ids = [row.id for row in load_invoice_rows(unit.session, values["ids"]) if row.is_active]
     if not active_ids:
         raise NothingToUndoError(N_("This invoice was already cancelled."))
+    question = ActionQuestion(
+        title=ngettext("Cancel the invoice?", "Cancel the {count} invoices?", len(active_ids)),
+        text=_("An invoice cannot be deleted. It is cancelled by a credit note, and both stay in the accounts."),
+        proposed=ngettext("Issue {count} credit note", "Issue {count} credit notes", len(active_ids)),
+        alternative=ngettext("Keep the invoice", "Keep the invoices", len(active_ids)),
+        highlights_alternative=True,
+    )
+    if chooses_alternative(question):
+        raise NothingToUndoError(N_("No invoice was cancelled."))
     reason, today = _("Issued by mistake"), load_today(unit)
     notes = [issue_credit_note(unit, unit.load(Invoice, invoice_id), reason, today).number for invoice_id in active_ids]
     unit.label(N_("Invoicing, by the credit note {notes}"), notes=" … ".join(sorted({notes[0], notes[-1]})))
@@ -63,8 +74,8 @@ def credit_active_invoice(unit: WriteUnit, receivable: Receivable, reason: str, 
 
 def build_credit_note_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield a notice about the credit notes that an action issued, unless its label names them."""
-    issued = unit.find_changed_rows(Invoice, "cancels_id").values()
-    numbers = sorted(after["number"] for _before, after in issued if after["cancels_id"])
+    issued = unit.find_changed_rows(Invoice, "cancels_id")
+    numbers = sorted(after["number"] for _before, after in issued.values() if after["cancels_id"])
     if numbers and numbers[0] not in unit.values.values():
         yield ngettext(
             "The invoice is cancelled by the credit note {numbers}. Send it from “Invoices”.",
@@ -72,6 +83,14 @@ def build_credit_note_notices(unit: WriteUnit) -> Iterator[str]:
             len(numbers),
             numbers=" … ".join(sorted({numbers[0], numbers[-1]})),
         )
+        notes = load_invoice_rows(unit.session, issued.keys())
+        place_ids = [id_ for note in notes if len(note.receivable_ids) > 1 for id_ in note.receivable_ids]
+        if unit.kind == "do" and (count := sum(load_amount_and_paid(unit.session, id_)[0] > 0 for id_ in place_ids)):
+            yield ngettext(
+                "{count} other place was on it and needs a new invoice.",
+                "{count} other places were on it and need a new invoice.",
+                count,
+            )
 
 
 def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, today: date) -> Invoice:

@@ -536,6 +536,13 @@ class ReceivableMatcher:
             and (stated is None or owed.category is stated)
             and not (parsed.ticket and owed.participant and not parsed.mentions(owed.participant))
         ]
+        for quoted in candidate.quoted:
+            places = [owed for owed in pool if owed.invoice and owed.invoice == quoted.invoice]
+            if len(places) > 1 and sum(place.left for place in places) == amount:
+                reasons = (*candidate.clues, _build_reference_clue(parsed, candidate, quoted))
+                whole_invoice = self._build(places, candidate.score + _PURPOSE_BONUS, reasons)
+                yield whole_invoice._replace(proof=_find_proof(parsed, candidate, quoted))
+                return
         for owed in pool:
             is_quoted, clues, proof = owed in candidate.quoted, candidate.clues, None
             is_meant = is_quoted or (purpose is not None and owed.category is purpose)

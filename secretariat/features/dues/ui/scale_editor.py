@@ -217,6 +217,7 @@ class ScaleView(QWidget):
         self.effective_on = DateEdit(DateTense.ENTRY, today=context.today)
         self.prorata = ComboField()
         self.strip = ResultStrip("info")
+        self._tax_hint = label(_("Amounts include tax: an invoice adds none to them."), "small", wrap=True)
         self.amounts = ScaleAmountsEditor(self.prorata)
         # Unsaved input is kept when the scales are reloaded.
         self.live = LiveQuery(self, context, lambda app: app.dues.scale_detail(), self._show_detail)
@@ -234,7 +235,7 @@ class ScaleView(QWidget):
         self.form.add("prorata", _("Rate for those who join during the year"), self.prorata, 6)
         self._set_source(None)
         head = CardPanel(margins=(16, 10, 16, 12))
-        head.add(self.form)
+        head.add(self.form, self._tax_hint)
         body = Panel("window", margins=(16, 12, 16, 12), spacing=10)
         restrict(Permission.MONEY, self.form, self.amounts)
         body.add(self.strip, head, self.amounts, None)
@@ -409,6 +410,7 @@ class ScaleView(QWidget):
             set_prop(edit, readOnly=is_used)  # before setReadOnly, after which nothing is left to restyle
             edit.setReadOnly(is_used)
         self.prorata.setEnabled(not is_used)
+        self._tax_hint.setVisible("invoices" in self._context.features)
         self.amounts.set_amounts(self._detail, amounts, is_used=is_used)
         self._initial_amounts = self.amounts.value()
         self.frame.update_buttons(
