@@ -1,8 +1,7 @@
-"""Define the grant commands: subsidies, with show, deadlines, add, step, expense, keep, dossier."""
+"""Define the grant commands: subsidies, with show, deadlines, add, step, import, keep, dossier."""
 
 from __future__ import annotations
 
-import re
 from dataclasses import asdict
 from datetime import date
 from decimal import Decimal
@@ -19,8 +18,7 @@ from secretariat.cli.command_context import (
     parse_year_argument,
 )
 from secretariat.cli.console import echo, echo_json, echo_table
-from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.grants.rules import (
     DOSSIER_STEPS,
@@ -58,7 +56,6 @@ def add_commands(commands: Any) -> None:
         for name, run, help_text in (
             ("show", show_grant, _("show a grant with its expenses, warnings and documents")),
             ("step", record_grant_step, _("record the date of a step, or a payment")),
-            ("expense", save_grant_expense, _("add or change an expense, with its shares")),
             ("import", import_grant_expenses, _("import a table of expenses")),
             ("keep", attach_grant_files, _("attach files to a grant")),
             ("dossier", export_grant_dossier, _("save the grant file as a ZIP or a single PDF")),
@@ -66,22 +63,15 @@ def add_commands(commands: Any) -> None:
     ]
     for parser in parsers:
         parser.add_argument("id", type=parse_positive_int, metavar="N")
-    _show_parser, step_parser, expense_parser, import_parser, keep_parser, dossier_parser = parsers
+    _show_parser, step_parser, import_parser, keep_parser, dossier_parser = parsers
     step_parser.add_argument("kind", choices=[*map(str, GrantStepKind)])
     for name, metavar in (("on", "DATE"), ("due", "DATE"), ("amount", "AMOUNT"), ("refused", "TEXT"), ("ref", "TEXT")):
         step_parser.add_argument(f"--{name}", default="", metavar=metavar)
     step_parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
     step_parser.add_argument("--cap", type=parse_positive_int, metavar="PERCENT")
-    expense_parser.add_argument("label", metavar="TEXT")
-    expense_parser.add_argument("nature", metavar="NUMBER", help=_("expense account number, such as 61"))
-    expense_parser.add_argument("shares", nargs="+", metavar="ACTION=PERCENT")
-    for name in ("--paid", "--planned"):
-        expense_parser.add_argument(name, default="", metavar="AMOUNT")
-    expense_parser.add_argument("--year", type=parse_year_argument)
-    expense_parser.add_argument("--on", default="", metavar="DATE")
     import_parser.add_argument("source", type=Path, metavar="FILE")
     add_map_option(import_parser, "label, paid, planned, account, day, year")
-    for parser in (step_parser, expense_parser, import_parser):
+    for parser in (step_parser, import_parser):
         parser.add_argument("--account", default="", metavar="NAME", help=_("default: the bank account"))
     keep_parser.add_argument(
         "paper", choices=[str(kind) for kind in GrantDocumentKind if kind is not GrantDocumentKind.DOSSIER]
@@ -300,27 +290,6 @@ def record_grant_step(context: CommandContext, arguments: Any) -> None:
     else:
         service.set_step_dates(SetGrantStepDates(**common_fields, kind=kind))
     _echo_result(context, arguments, row.id)
-
-
-def save_grant_expense(context: CommandContext, arguments: Any) -> None:
-    """Charge an expense to a grant, adding it to the book unless it is there. ``--planned`` is for its category."""
-    from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
-    from secretariat.features.grants.expense_import import ImportedExpense
-
-    service = _get_service(context.app)
-    row = service.detail(arguments.id).row
-    if not re.fullmatch(r"6\d+|indirect", arguments.nature):
-        raise UserError(N_("Type a number of at least two digits that begins with 6."))
-    shares = [share.rpartition("=")[::2] for share in arguments.shares]
-    if not all(percent.isdecimal() and len(percent) <= len("100") for _name, percent in shares):
-        raise UserError(N_("Write each share as “Salon=30”."))
-    paid, planned = _parse_optional_amount(context, arguments.paid), _parse_optional_amount(context, arguments.planned)
-    on = parse_date(arguments.on, DateTense.PAST, row.today) if arguments.on else None
-    line = ImportedExpense(arguments.label, arguments.year or row.year_from, arguments.nature, paid, planned, on)
-    percents = [(name, int(percent)) for name, percent in shares]
-    _echo_result(
-        context, arguments, service.record_expense(row.id, line, percents, _find_account_id(context, arguments.account))
-    )
 
 
 def import_grant_expenses(context: CommandContext, arguments: Any) -> None:

@@ -91,7 +91,6 @@ from secretariat.features.reports.service import render_frozen_report
 
 if TYPE_CHECKING:
     from secretariat.features.grants.documents import DossierPdfWriter
-    from secretariat.features.grants.expense_import import ImportedExpense
     from secretariat.importing.proposal import ColumnProposal, PointedColumns
 
 
@@ -198,33 +197,6 @@ class ExpenseActions(GrantServiceBase):
             for share in session.scalars(shares).all():
                 unit.delete(share)
             unit.touch(unit.get(Transaction, expense_id))
-
-    def record_expense(
-        self, subsidy_id: int, line: ImportedExpense, shares: Sequence[tuple[str, int]], account_id: int | None = None
-    ) -> int | None:
-        """Import one expense with all its shares, and return the id of its transaction; None if it is only planned.
-
-        Raises like :meth:`import_expenses`.
-        """
-        from secretariat.features.grants.expense_matching import ExpenseMatcher
-
-        shares = ShareExpenses(subsidy_id=subsidy_id, expense_ids=(), shares=tuple(shares)).shares
-        with (
-            self._store.write(N_("Expense “{label}” recorded"), label=line.label) as unit,
-            self._protect_reported_shares(unit, subsidy_id),
-        ):
-            row = self._load_editable_row(unit, subsidy_id)
-            _check_year(row, line.year)
-            check_amounts(unit, line, "paid", "planned")
-            for field in ("paid", "planned"):
-                if (getattr(line, field) or 0) < 0:
-                    raise _build_field_error(field, N_("Enter an amount without a minus sign."))
-            matcher, percents = ExpenseMatcher(unit, row, [line], account_id), _resolve_shares(unit, row, shares)
-            for expense_id in (expense_ids := matcher.record(line)):
-                _set_shares(unit, expense_id, line.year, percents, replaces=True)
-            if line.planned is not None:
-                set_budget(unit, row.action_id, line.year, {matcher.get_category_id(line): line.planned})
-            return next(iter(expense_ids), None)
 
     def propose_expense_columns(self, file: Path, progress: Progress | None = None) -> ColumnProposal:
         """Read a spreadsheet of expenses, and return its columns for review."""

@@ -27,6 +27,7 @@ from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
     RecordGrantDecision,
+    SaveActionBudget,
     SaveGrantAnswers,
     SaveGrantInstalment,
     SetGrantStepDates,
@@ -34,6 +35,7 @@ from secretariat.features.grants.commands import (
 )
 from secretariat.features.grants.dashboard import iter_grant_todos
 from secretariat.features.grants.expense_import import ImportedExpense
+from secretariat.features.grants.expense_matching import ExpenseMatcher
 from secretariat.features.grants.queries import load_accounts_votes
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rules import (
@@ -81,11 +83,29 @@ def settings(app: Application, **values: object) -> None:
             setattr(unit.get(Association, 1), name, value)
 
 
-def spend(app: Application, id_: int, label: str, paid: int, planned: int = 0, **other: Any) -> Any:
-    line = ImportedExpense(
-        label, other.get("year", 2026), other.get("nature", "64"), Decimal(paid), Decimal(planned) or None
+def share(app: Application, id_: int, cost_id: int, *shares: tuple[str, int]) -> None:
+    app.service(GrantsService).share_expenses(
+        ShareExpenses(subsidy_id=id_, expense_ids=(cost_id,), shares=shares, replaces=True)
     )
-    return app.service(GrantsService).record_expense(id_, line, other.get("shares", (("Animation", 100),)))
+
+
+def plan(app: Application, id_: int, year: int, amounts: dict[int, Decimal]) -> None:
+    app.service(GrantsService).save_budget(SaveActionBudget(subsidy_id=id_, year=year, amounts=amounts))
+
+
+def spend(app: Application, id_: int, label: str, paid: int, planned: int = 0, **other: Any) -> Any:
+    """Put an expense in the book unless it is there, charge it to a grant, and return its id."""
+    line = ImportedExpense(label, other.get("year", 2026), other.get("nature", "64"), Decimal(paid), None)
+    row = app.service(GrantsService).detail(id_).row
+    with app.store.write("Sample") as unit:
+        matcher = ExpenseMatcher(unit, row, [line], None)
+        cost_id = next(iter(matcher.record(line)), None)
+        budget = {matcher.get_category_id(line): Decimal(planned)}
+    if cost_id is not None:
+        share(app, id_, cost_id, *other.get("shares", (("Animation", 100),)))
+    if planned:
+        plan(app, id_, line.year, budget)
+    return cost_id
 
 
 def render(app: Application, id_: int, on: date | None = TODAY) -> None:
@@ -186,12 +206,12 @@ _REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
     "two balances": (lambda app, id_: pay(app, id_, 1, kind=GrantStepKind.BALANCE), "kind"),
     "no payment": (lambda app, id_: pay(app, id_, 1, kind=GrantStepKind.REPORT), "kind"),
     "no such income": (lambda app, id_: pay(app, id_, 1, transaction_id=99), ""),
-    "a minus": (lambda app, id_: spend(app, id_, "Loyer", -1), "paid"),
-    "another year": (lambda app, id_: spend(app, id_, "Loyer", 1, year=2027), "year"),
-    "no share": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=()), "shares"),
-    "a share of 0": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=(("Animation", 0),)), "shares"),
-    "one action twice": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=(("a", 1), ("A", 1))), "shares"),
-    "not its own": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=(("Salon", 5),)), "shares"),
+    "a minus": (lambda app, id_: plan(app, id_, 2026, {1: Decimal(-1)}), "1"),
+    "another year": (lambda app, id_: plan(app, id_, 2027, {}), "year"),
+    "no share": (lambda app, id_: spend(app, id_, "Salaires", 10, shares=()), "shares"),
+    "a share of 0": (lambda app, id_: spend(app, id_, "Salaires", 10, shares=(("Animation", 0),)), "shares"),
+    "one action twice": (lambda app, id_: spend(app, id_, "Salaires", 10, shares=(("a", 1), ("A", 1))), "shares"),
+    "not its own": (lambda app, id_: spend(app, id_, "Salaires", 10, shares=(("Salon", 5),)), "shares"),
     "a novel": (lambda _app, id_: SaveGrantAnswers(subsidy_id=id_, answers={"story": "x" * 20_001}), "story"),
     "deleted with payments": (lambda app, id_: app.service(GrantsService).remove_grant(id_), ""),
     "nothing to carry": (lambda app, id_: app.service(GrantsService).copy_last_year_budget(id_), ""),
@@ -272,7 +292,8 @@ def test_a_colleague_is_not_overwritten(app: Application) -> None:
 def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> None:
     id_, fair = granted(app, 10_000), granted(app, 1000, action="Salon", funder="État")
     shares = (("Animation", 60), ("Salon", 30), ("Siège", 20))
-    cost_id = assert_undoable(app, lambda: spend(app, id_, "Salles", 30_500, shares=shares))
+    cost_id = spend(app, id_, "Salles", 30_500)
+    assert_undoable(app, lambda: share(app, id_, cost_id, *shares))
     for grant_id in (id_, fair):
         assert cautions(app, grant_id).startswith(
             "Les mêmes dépenses sont présentées deux fois aux financeurs, pour 3 050 € "
@@ -533,11 +554,10 @@ def test_what_an_account_told_is_not_changed_from_another_grant(app: Application
     cost_id = spend(app, first_grant, "Salles", 10_000, shares=(("Animation", 60), ("Salon", 30)))
     render(app, first_grant)
     (file := tmp_path / "balance.csv").write_text("Libellé;Payé;Année\nSalles;9000;2026", "utf-8")
-    before, same = dump_tables(app.store), (("Animation", 60), ("Salon", 40))
+    before = dump_tables(app.store)
     for change in (
         lambda: spend(app, fair, "Salles", 10_000, shares=(("Animation", 30), ("Salon", 70))),
         lambda: spend(app, fair, "Salles", 10_000, shares=(("Salon", 100),)),
-        lambda: spend(app, fair, "Salles", 9000, shares=same),
         lambda: app.service(GrantsService).import_expenses(fair, file),
     ):
         with pytest.raises(GrantSettledError, match="Animation 2026"):

@@ -16,8 +16,8 @@ def test_a_grant_is_followed_by_commands(run: Run, demo: Path, tmp_path: Path) -
     assert grants("step", id_, "decision", "--on", "12/01/2020", "--amount", "8000").code == 0
     assert grants("step", id_, "advance", "--due", "01/04/2020", "--amount", "3000").code == 0
     assert grants("step", id_, "advance", "--on", "03/04/2020").code == 0
-    assert grants("expense", id_, "Salles", "61", "Ateliers=80", "Siège=30", "--paid", "20000").code == 0
-    assert "Salon=30" in grants("expense", id_, "Salles", "61", "Ateliers").err
+    (tmp_path / "frais.csv").write_text("Libellé;Payé;Compte\nSalles;20000;61", "utf-8")
+    assert grants("import", id_, tmp_path / "frais.csv").code == 0
     shown = json.loads(grants("show", id_, "--json").out)
     assert [float(shown[key]) for key in ("received", "kept", "asked_twice")] == [3000, 16000, 2000]
     assert "deux fois" in grants("show", id_).out
