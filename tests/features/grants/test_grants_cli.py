@@ -7,6 +7,10 @@ from functools import partial
 from pathlib import Path
 from zipfile import ZipFile
 
+from secretariat.application import Application
+from secretariat.db.store import Store
+from secretariat.features.grants.commands import ShareExpenses
+from secretariat.features.grants.service import GrantsService
 from tests.helpers.cli.runner import Run
 
 
@@ -18,6 +22,13 @@ def test_a_grant_is_followed_by_commands(run: Run, demo: Path, tmp_path: Path) -
     assert grants("step", id_, "advance", "--on", "03/04/2020").code == 0
     (tmp_path / "frais.csv").write_text("Libellé;Payé;Compte\nSalles;20000;61", "utf-8")
     assert grants("import", id_, tmp_path / "frais.csv").code == 0
+    app = Application(Store.open(str(demo)))
+    service = app.service(GrantsService)
+    expense_ids = tuple(cost.id for cost in service.detail(id_).costs)
+    service.share_expenses(
+        ShareExpenses(subsidy_id=id_, expense_ids=expense_ids, shares=(("Ateliers", 80), ("Siège", 30)))
+    )
+    app.close_without_backup()
     shown = json.loads(grants("show", id_, "--json").out)
     assert [float(shown[key]) for key in ("received", "kept", "asked_twice")] == [3000, 16000, 2000]
     assert "deux fois" in grants("show", id_).out

@@ -34,6 +34,7 @@ from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.invoicing import InvoiceImmutableError
 from secretariat.features.ledger.queries.entries import load_entries
 from secretariat.features.ledger.rows import ReceivableFilter
+from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules import AccountingBasis, AdjustmentKind, CategoryKey
 from secretariat.features.ledger.rules.entries import TargetKind
 from secretariat.features.ledger.rules.invoice_tax import Taxation
@@ -49,6 +50,7 @@ from tests.helpers.families import add_person
 from tests.helpers.mail_server import USER
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.accounting_sample import add_invoicing_details
 from tests.helpers.services.dues_letters_sample import addressee, create_debtors, pay, read_letter_texts
 from tests.helpers.services.invoices import SIRET, due_of, issue, settle
 
@@ -206,6 +208,9 @@ def test_an_invoiced_due_changes_only_after_a_credit_note(app: Application, memb
 
 def test_undoing_credits_an_invoice_and_erases_no_number(app: Application, members: dict[str, int]) -> None:
     issue(app, members["Écume"], members["Awa"])
+    with answering(lambda question: "2 avoirs" in flat(question.proposed)), pytest.raises(NothingToUndoError):
+        app.undo_log.undo()
+    assert numbers(app) == ["FAC-2027-0001", "FAC-2027-0002"]
     app.undo_log.undo()
     assert numbers(app) == ["FAC-2027-0001", "FAC-2027-0002", "AV-2027-0001", "AV-2027-0002"]
     with pytest.raises(NothingToUndoError):
@@ -513,3 +518,74 @@ def test_an_invoice_names_the_activities_and_the_discount_in_its_amount(app: App
     assert text.endswith(f"(COT-{year}-0001) – avec Piano – après réduction")
     assert amount == 171
     assert app.ledger.report(2026, AccountingBasis.ACCRUAL).income == 171, "the next season is not accrued"
+
+
+def register_for_two_days(app: Application, *people: dict[str, object]) -> list[RegistrationRow]:
+    hours = {"starts_on": app.today, "starts": time(9), "ends_on": app.today + timedelta(days=1), "ends": time(17)}
+    prices = {"member_price": Decimal(100), "guest_price": Decimal(100)}
+    event_id = app.events.create_event(CreateEvent(title="Stage", kind=EventKind.TRAINING, **hours, **prices))
+    for name, person in zip(("Ana Bru", "Luc Roy", "Zoé Vidal"), people, strict=False):
+        app.events.register(RegisterParticipant(event_id=event_id, name=name, **person))
+    return list(app.events.registrations(event_id))
+
+
+def invoice_place(app: Application, place: RegistrationRow, debtor: SaveDebtor | None = None) -> InvoiceRow:
+    service = app.service(InvoicesService)
+    service.issue_invoices(IssueInvoices(due_ids=(place.receivable_id,), taxation=Taxation.VAT, debtor=debtor))
+    return service.invoices().rows[-1]
+
+
+def sum_vat(app: Application) -> Decimal:
+    with app.store.read() as unit:
+        return -sum(entry.sum_postings(TargetKind.VAT) for entry in load_entries(unit.session, AccountingBasis.ACCRUAL))
+
+
+def test_colleagues_share_an_invoice_that_is_issued_again_when_one_withdraws(
+    app: Application, members: dict[str, int]
+) -> None:
+    settle(app, siret=SIRET)
+    service = app.service(InvoicesService)
+    register_for_training(app, organisation_id=members["Écume"])
+    ana, luc, _zoe = register_for_two_days(
+        app, *({"organisation_id": members[name]} for name in ("Écume", "Écume", "Nuage"))
+    )
+    invoice = invoice_place(app, luc)
+    assert invoice.receivable_ids == (ana.receivable_id, luc.receivable_id)
+    assert (invoice.total, invoice.tax, sum_vat(app)) == (200, Decimal("33.33"), Decimal("33.33"))
+    assert flat(invoice.lines[1][0]).startswith("Stage – Luc Roy, du 1er juin 2027 au 2 juin 2027")
+    assert invoice_place(app, ana) == invoice
+    cheaper = EditRegistration(
+        registration_id=luc.id, version=luc.version, name=luc.name, organisation_name="Écume", price=Decimal(5)
+    )
+    with pytest.raises(InvoiceImmutableError):
+        app.tickets.edit_registration(cheaper)
+    commits: list[Changes] = []
+    app.changes.subscribe(commits.append)
+    app.events.cancel_registration(ana.id)
+    assert "1 autre place y figurait" in flat(" ".join(commits[0].notices))
+    assert [(row.signed_total, row.debt.balance) for row in service.listed_invoices()] == [(-200, 100), (200, 100)]
+    assert (invoice_place(app, luc).total, sum_vat(app)) == (100, Decimal("16.67"))
+
+
+@pytest.mark.usefixtures("members")
+def test_guests_of_one_firm_share_an_invoice_whose_credit_note_ends_both_debts(app: Application) -> None:
+    settle(app, siret=SIRET)
+    service = app.service(InvoicesService)
+    ana, _luc = register_for_two_days(app, {"organisation_name": "Sylva"}, {"organisation_name": "SYLVA"})
+    invoice = invoice_place(app, ana, SaveDebtor(street="2 rue du Port", postcode="79000", city="Niort"))
+    for text in read_letter_texts(service.prepare_invoices([invoice.id]), invoice.party_id):
+        assert "200,00 €" in text
+        assert "adhérent" not in text.lower()
+    service.credit_invoice(CreditInvoice(id=invoice.id, reason="Offert", is_still_owed=False))
+    assert [place.left for place in app.events.registrations(ana.event_id)] == [0, 0]
+    assert sum_vat(app) == 0
+
+
+def test_a_club_sends_an_invoice_to_somebody_who_owes_no_dues(app: Application) -> None:
+    create_club(app)
+    app.association.set_feature_enabled("invoices", is_enabled=True)
+    add_invoicing_details(app)
+    debtor = SaveDebtor(street="2 rue du Port", postcode="79000", city="Niort", email="luc@example.org")
+    invoice = invoice_place(app, register_for_training(app), debtor)
+    send(app, app.service(InvoicesService).prepare_invoices([invoice.id]), invoice.party_id)
+    assert accept(app)

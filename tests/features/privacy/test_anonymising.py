@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shutil
 from datetime import date
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
@@ -18,6 +19,7 @@ from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.dues.commands import AdjustDue, RecordPayment
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
@@ -121,6 +123,9 @@ def test_what_the_law_keeps_is_told_before_and_goes_after_ten_years(
     app: Application, sample: PrivacySample, clock: FixedClock
 ) -> None:
     due = next(row for row in app.dues.campaign_detail().rows if row.party_id == sample.member)
+    badge = AdjustDue(id=due.id, version=due.version, amount=due.called + 1, reason=f"Badge de {MEMBER_NAME}")
+    app.dues.adjust_due(badge)  # puts her name on a line of the invoice
+    app.dues.record_payment(RecordPayment(party_id=sample.member, paid_on=app.today, amount=Decimal(1)))
     app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
     retention_text = " ".join(app.privacy.plan_erasure([sample.member]).by_law)
     assert "Factures (1)\u00a0: à conserver dix ans, jusqu’au 01/06/2037" in retention_text

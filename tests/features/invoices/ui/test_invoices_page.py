@@ -8,6 +8,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.routes import DuesRoute
+from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.routes import InvoicesRoute
 from secretariat.features.invoices.service import InvoicesService
@@ -71,15 +72,20 @@ def test_the_empty_list_leads_to_the_dues(opened: MainWindow) -> None:
 def test_a_place_is_invoiced_from_the_route_of_its_menu(opened: MainWindow) -> None:
     app = get_app(opened)
     debt = next(row for row in app.ledger.receivables(ReceivableFilter(kinds=(ReceivableKind.TICKET,))) if row.party_id)
+    app.events.register(RegisterParticipant(event_id=debt.event_id, organisation_id=debt.party_id, name="Luc Roy"))
+    debts = app.service(InvoicesService).debts_to_invoice([debt.id])
+    places = [row for row in debts if (row.party_id, row.event_id) == (debt.party_id, debt.event_id)]
+    assert len(places) > 1
     opened.go_to(InvoiceReceivablesRoute((debt.id,)))
     settle(opened)
     panel = opened.current_page().pane.form()
     panel.form.set_values({"taxation": Taxation.EXEMPT_TRAINING})
     panel.submit()
     settle(opened)
-    assert [(row.receivable_id, row.total) for row in app.service(InvoicesService).invoices().rows] == [
-        (debt.id, debt.amount)
-    ]
+    (invoice,) = app.service(InvoicesService).invoices().rows
+    assert set(invoice.receivable_ids) == {place.id for place in places}
+    assert invoice.total == sum(place.amount for place in places)
+    assert opened.page_key != "invoices", "the invoice is opened for sending"
 
 
 def test_the_form_asks_the_address_of_a_sponsor_who_has_no_record(opened: MainWindow) -> None:

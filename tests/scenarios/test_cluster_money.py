@@ -1,0 +1,183 @@
+"""Play the money of a business cluster that starts in December. Figures were worked out by hand."""
+
+from collections.abc import Collection
+from datetime import date, time
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.service import BankService
+from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
+from secretariat.features.dues.dashboard import load_campaign_todos
+from secretariat.features.dues.rows import ScaleLineRow
+from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.rules import EventKind
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.queries.entries import load_entries
+from secretariat.features.ledger.rules import AccountingBasis
+from secretariat.features.ledger.rules.entries import TargetKind
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.members.rules import Channel
+from tests.helpers.mail_server import USER
+from tests.helpers.services.accounting_sample import set_clock_date, statement
+from tests.helpers.services.dues_sample import build_dues_call, save_scale
+from tests.helpers.services.invoices import due_of, issue, settle
+
+COMPANIES = """Entreprise;Adresse;CP;Ville;Effectif;Prénom contact;Nom contact;Fonction;E-mail
+Altéa;1 rue Haute;79000;Niort;5;Anne;Aubert;Gérante;anne.aubert@altea.example
+Borea;2 rue Basse;79000;Niort;8;Bastien;Blanc;Président;bastien.blanc@borea.example
+Borea;2 rue Basse;79000;Niort;8;Bérénice;Brun;Comptabilité;berenice.brun@borea.example
+Cirrus;3 rue Neuve;79000;Niort;60;Cyril;Costa;Directeur;cyril.costa@cirrus.example
+Cirrus;3 rue Neuve;79000;Niort;60;Chloé;Caron;Expert-comptable;chloe.caron@cirrus.example
+Delta;4 rue du Port;79000;Niort;12;Dora;Duval;Gérante;dora.duval@delta.example
+"""
+BERENICE = "berenice.brun@borea.example"
+
+
+def find(app: Application, name: str) -> int:
+    return next(row.id for row in app.overview.rows() if row.name == name)
+
+
+def read_totals(app: Application, year: int) -> tuple[Decimal, Decimal, Decimal]:
+    totals = app.dues.season_totals(year)
+    return totals.asked, totals.received, totals.owed
+
+
+def send_invoices(app: Application, invoice_ids: Collection[int]) -> list[str]:
+    """E-mail invoices and return the addresses that they left for."""
+    letters = app.service(InvoicesService).prepare_invoices(invoice_ids)
+    channels = {addressee.party_id: (Channel.EMAIL,) for addressee in letters.addressees}
+    mailing_id = queue_mailing(app, letters, channels, enclosures=["letter"], sender=USER, held_s=0)
+    while (email := app.outbox.claim_next_email(USER)) is not None:
+        app.outbox.record_outcome(email.number, MessageState.ACCEPTED)
+    return [message.address for message in app.outbox.messages(mailing_id) if message.sent_on]
+
+
+def receive_transfer(app: Application, payer: str, number: str, amount: int) -> None:
+    """Import a transfer that quotes an invoice, and accept the first proposal, whose reason must be that number."""
+    statement(app, (app.today, f"VIR {payer} {number}", amount))
+    bank = app.service(BankService)
+    (line,) = bank.unmatched_lines()
+    assert number in str(line.proposals[0].clues)
+    bank.match([MatchLine(line_id=line.id, shares=line.proposals[0].shares)])
+
+
+def list_call_todos(app: Application) -> list[str]:
+    return [todo.detail for todo in load_campaign_todos(app, app.today) if todo.key == "calls"]
+
+
+@pytest.mark.both_databases
+def test_a_first_year_gives_the_figures_worked_out_by_hand(app: Application, clock: FixedClock, tmp_path: Path) -> None:
+    set_clock_date(clock, date(2026, 12, 15))
+    scale_id = create_cluster(app, tmp_path)
+    app.dues.call_dues(build_dues_call(scale_id, called_on=app.today))
+    assert read_totals(app, 2027) == (2400, 0, 2400)
+    assert read_totals(app, 2026) == (0, 0, 0)
+    invoice_dues(app)
+
+    set_clock_date(clock, date(2026, 12, 20))
+    receive_transfer(app, "HOLDING AA", due_of(app, find(app, "Altéa")).invoice, 300)
+    assert due_of(app, find(app, "Altéa")).balance == 0
+    for basis in AccountingBasis:
+        with app.store.read() as unit:
+            entries = load_entries(unit.session, basis, date(2026, 12, 31))
+        assert sum(entry.sum_postings(TargetKind.ADVANCE_DUES) for entry in entries) == -300
+        assert app.ledger.report(2026, basis).income == 0
+
+    set_clock_date(clock, date(2027, 1, 12))
+    correct_headcount(app)
+    assert read_totals(app, 2027) == (2700, 300, 2400)
+    assert app.ledger.report(2027, AccountingBasis.CASH).income == 300
+    assert app.ledger.report(2027, AccountingBasis.ACCRUAL).income == 2700
+
+    set_clock_date(clock, date(2027, 3, 10))
+    invoice_training(app)
+    assert app.ledger.report(2027, AccountingBasis.CASH).income == 500
+    assert app.ledger.report(2027, AccountingBasis.ACCRUAL).income == 2900
+
+    set_clock_date(clock, date(2027, 12, 15))
+    app.dues.call_dues(build_dues_call(scale_id, called_on=app.today, year=2028))
+    assert read_totals(app, 2028) == (2700, 0, 2700)
+    assert app.dues.season_totals(2028).earlier == 2400
+
+
+def create_cluster(app: Application, folder: Path) -> int:
+    """Create the association, import its companies, and return the id of their scale."""
+    app.association.create_association(CreateAssociation(name="Réseau Ouest", member_kind=MemberKind.ORGANISATIONS))
+    settle(app, street="8 place des Ateliers", postcode="79000", city="Niort")
+    app.association.set_feature_enabled("invoices", is_enabled=True)
+    file = folder / "companies.csv"
+    file.write_text(COMPANIES, "utf-8")
+    app.imports.import_file(file)
+    category = app.members.categories()[0]
+    lines = (
+        ScaleLineRow(
+            category_id=category.id,
+            category=category.name,
+            from_headcount=first,
+            to_headcount=last,
+            amount=Decimal(amount),
+        )
+        for first, last, amount in ((0, 9, 300), (10, 49, 600), (50, None, 1200))
+    )
+    return save_scale(app, tuple(lines))
+
+
+def invoice_dues(app: Application) -> None:
+    ids = issue(app, *(find(app, name) for name in ("Altéa", "Borea", "Cirrus", "Delta")))
+    assert list_call_todos(app) == ["Aucun appel de cotisation n’a encore été envoyé"]
+    assert send_invoices(app, ids[:2]) == ["anne.aubert@altea.example", BERENICE]
+    assert list_call_todos(app) == ["2 adhérents n’ont reçu ni appel ni facture"]
+    addressees = app.dues_letters.prepare_calls(2027).addressees
+    assert [addressee.name for addressee in addressees if not addressee.exclusion_reason] == ["Cirrus", "Delta"]
+    assert send_invoices(app, ids[2:]) == ["cyril.costa@cirrus.example", "dora.duval@delta.example"]
+    assert list_call_todos(app) == []
+    detail = app.dues.campaign_detail(2027)
+    assert {due.invoice_sent_on for due in detail.rows} == {detail.campaign.sent_on} == {app.today}
+
+
+def correct_headcount(app: Application) -> None:
+    service = app.service(InvoicesService)
+    borea = find(app, "Borea")
+    app.dues.record_headcounts(RecordHeadcounts(counts={borea: 25}))
+    (invoice,) = (row for row in service.invoices().rows if row.party_id == borea)
+    service.credit_invoice(CreditInvoice(id=invoice.id, reason="25 salariés"))
+    app.dues.correct_calls(AdjustDuesToHeadcounts(changes={due_of(app, borea).id: Decimal(300)}))
+    assert due_of(app, borea).invoice_sent_on is None
+    assert send_invoices(app, issue(app, borea)) == [BERENICE]
+    assert [(row.number, row.total) for row in service.invoices().rows if row.party_id == borea] == [
+        ("FAC-2026-0002", 300),
+        ("AV-2027-0001", 300),
+        ("FAC-2027-0001", 600),
+    ]
+
+
+def invoice_training(app: Application) -> None:
+    service = app.service(InvoicesService)
+    borea = find(app, "Borea")
+    hours = {"starts_on": app.today, "starts": time(14), "ends_on": app.today, "ends": time(17)}
+    event_id = app.events.create_event(
+        CreateEvent(title="Formation", kind=EventKind.TRAINING, member_price=Decimal(100), **hours)
+    )
+    for contact in app.members.member(borea).contacts:
+        app.events.register(
+            RegisterParticipant(
+                event_id=event_id, name=contact.name, person_id=contact.person_id, organisation_id=borea
+            )
+        )
+    place_ids = tuple(place.receivable_id for place in app.events.registrations(event_id))
+    (invoice_id,) = service.issue_invoices(IssueInvoices(due_ids=place_ids, taxation=Taxation.OUTSIDE))
+    invoice = service.invoices().rows[-1]
+    assert (invoice.name, invoice.total) == ("Borea", 200)
+    assert send_invoices(app, [invoice_id]) == [BERENICE]
+    receive_transfer(app, "BOREA", invoice.number, 200)
+    assert [place.left for place in app.events.registrations(event_id)] == [0, 0]
