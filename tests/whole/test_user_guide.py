@@ -51,6 +51,7 @@ def test_a_passage_of_whole_lines_leaves_no_blank_line_in_a_list(text: str) -> N
         ("changer d'ordinateur", "changer-ordinateur"),
         ("gmail", "messagerie-gmail"),
         ("champs personnalises", "champs-personnalises"),
+        ("pass sport", "autres-moyens"),
     ],
 )
 def test_a_search_gives_the_page_of_the_task_first(text: str, name: str) -> None:

@@ -183,6 +183,7 @@ class PaymentDestinations:
             PaymentMethod.TRANSFER: [AccountKind.BANK, AccountKind.SAVINGS],
             PaymentMethod.CASH: [AccountKind.CASH],
             PaymentMethod.CARD: [AccountKind.BANK, AccountKind.ONLINE],
+            PaymentMethod.VOUCHER: [],  # its account is chosen with the means
         }
         return [
             (id_, name)

@@ -79,7 +79,9 @@ class SeasonCard(CardPanel):
     def _show_figures(self, season: SeasonList) -> None:
         totals = season.totals
         enrolled_count = sum(member.is_enrolled for member in season.rows)
-        paid_count = sum(member.has_paid and not member.owed for member in season.rows)
+        paid_count = sum(
+            member.has_paid and not (member.owed or member.is_covered_by_cheques) for member in season.rows
+        )
         owing_count = sum(member.owed > 0 for member in season.rows)
         self.asked.show_amount(
             format_money(totals.asked, totals.currency),

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import QUrl
 from PySide6.QtGui import QDesktopServices
+from PySide6.QtWidgets import QAbstractButton
 
 from secretariat.core.routes import HomeRoute
 from secretariat.features.accounts_tab.transaction_routes import (
@@ -24,7 +25,15 @@ from secretariat.features.ledger.commands import SaveReceivable, SaveTransaction
 from secretariat.features.ledger.models import ConversionNote, ReceivableAdjustment
 from secretariat.features.ledger.routes import NewTransactionRoute, TransactionsRoute
 from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
-from secretariat.features.ledger.rules import AccountingBasis, AdjustmentKind, BookFigure, CategoryKey, CategoryKind
+from secretariat.features.ledger.rules import (
+    AccountingBasis,
+    AdjustmentKind,
+    BookFigure,
+    CategoryKey,
+    CategoryKind,
+    PaymentMethod,
+)
+from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog, PaymentMeansPicker
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules import PartyKind
 from secretariat.ui.shell.main_window import MainWindow
@@ -368,3 +377,25 @@ def test_the_panel_of_a_due_shows_its_last_button(book: BookDriver) -> None:
     settle(book.window)
     more = book.page.receivables.inspector.more
     assert more.visibleRegion().boundingRect() == more.rect()
+
+
+def test_a_means_is_named_in_the_picker_then_reimbursed_from_its_balance(book: BookDriver) -> None:
+    picker = PaymentMeansPicker(book.window.context)
+    picker.setParent(book.window)
+    picker.show()
+    picker.set_value(PaymentMethod.VOUCHER)
+    for name in ("Bon CAF", "Pass’Sport"):
+        picker.add_button.click()
+        dialog = next(dialog for dialog in book.window.findChildren(NewPaymentMeansDialog) if dialog.isVisible())
+        dialog.name.setText(name)
+        dialog.submit()
+        settle(book.window)
+        assert picker.named.currentText() == name
+    split = SplitDraft(Decimal(50), category_id=get_category_id(book, CategoryKey.SALES))
+    income = SaveTransaction(paid_on=TODAY, splits=(split,), method=picker.value(), account_id=picker.account_id())
+    book.app.ledger.save_transaction(income)
+    settle(book.window)
+    next(link for link in book.window.findChildren(QAbstractButton) if link.text() == "Remboursé…").click()
+    settle(book.window)
+    book.save(amount="50")
+    assert book.balances() == "50 · 0"
