@@ -805,3 +805,6 @@ def _check_step_date(row: GrantRow, done_on: date | None, after: GrantStepKind |
             step=_(after.label),
             day=format_short_date(earliest),
         )
+
+
+N_("Expense “{label}” recorded")  # stays translated for the history of older files

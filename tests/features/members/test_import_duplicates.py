@@ -206,7 +206,7 @@ def test_a_second_line_of_a_society_names_another_of_its_contacts(app: Applicati
     alpha, beta, gamma = (app.members.member(row.id) for row in app.overview.rows())
     assert [(contact.name, contact.function, contact.email, contact.roles) for contact in alpha.contacts] == [
         ("Marie Dupont", "Gérante", "marie@alpha.fr", (ContactRoleKind.REPRESENTATIVE,)),
-        ("Paul Martin", "Comptable", "paul@alpha.fr", ()),
+        ("Paul Martin", "Comptable", "paul@alpha.fr", (ContactRoleKind.INVOICING,)),
     ]
     assert alpha.email == "marie@alpha.fr"
     assert [contact.name for contact in beta.contacts] == ["Zoé Durand", "Luc Petit"]

@@ -129,7 +129,7 @@ def build_season_columns(context: DuesColumnContext, *, has_calls: bool, has_inv
             title=lambda: _("Follow-up") if has_calls else _("Remarks"),
             text=format_remarks,
             tip=format_remarks,
-            width=160,
+            width=184 if has_invoices else 160,
             min_width=142 if has_calls else 90,
             stretch=2,
             kind="muted",
