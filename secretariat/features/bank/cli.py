@@ -179,7 +179,9 @@ def _build_share(
     proposed, else the only other one.
     """
     offered = [
-        item for item in _get_service(app).counterparts() if item.account_id != row.account_id and item.accepts(amount)
+        item
+        for item in _get_service(app).counterparts()
+        if item.account_id != row.account_id and item.can_be_chosen(amount)
     ]
     by_key = {item.key: item for item in offered}
     accounts = [item for item in offered if item.account_kind]

@@ -13,6 +13,7 @@ from secretariat.core.locale_formatting import (
     format_money,
     format_month_year,
     format_short_date,
+    join_details,
 )
 from secretariat.core.money import EUR, XPF, Currency
 from secretariat.features.bank.rows import (
@@ -30,6 +31,7 @@ from secretariat.features.bank.rules.matching_types import (
     MatchKind,
     MatchProof,
 )
+from secretariat.features.ledger.rules import CategoryKey
 from secretariat.formats.statements.statement_types import StatementQuestion
 
 QUESTIONS = {
@@ -186,6 +188,8 @@ def format_share_labels(share: BankLineShare) -> tuple[str, str]:
         name = share.counterpart.name if share.counterpart else ""
         if share.account_kind is not None:
             name = _("Transfer from {name}", name=name) if share.amount > 0 else _("Transfer to {name}", name=name)
+        elif share.category_key is CategoryKey.GIFTS and share.amount < 0:
+            name = _("Refund of a gift")
         if share.label:
             return share.label, name
         direction = _("Money in") if share.amount > 0 else _("Expense")
@@ -195,6 +199,8 @@ def format_share_labels(share: BankLineShare) -> tuple[str, str]:
     if share.kind is MatchKind.IGNORED:
         return pgettext("bank line", "Ignored"), ""
     if share.kind is MatchKind.CREDIT:
+        if share.transaction_id is not None:  # it may return a gift as well as a credit
+            return share.name, join_details(_("Refund paid"), share.number)
         return share.name, _("Credit of {number} refunded", number=share.number)
     if share.kind is not MatchKind.PAYMENT:
         message = _("{number} bounced") if share.kind is MatchKind.BOUNCE else _("{number} refunded")

@@ -84,7 +84,7 @@ def _iter_untrue_receipts(unit: WriteUnit) -> Iterator[tuple[str, bool]]:
         ids = {gift.transaction_id for gift in row.gifts}
         has_left_child = any(gift.is_for_child and gift.transaction_id in moved_ids for gift in row.gifts)
         if row.must_be_cancelled or has_left_child or (row.party_id is None and ids & renamed_ids):
-            refunded = select(Refund.payment_id).join(Split).where(Split.category_id.is_not(None)).correlate(None)
+            refunded = select(Refund.payment_id).correlate(None)
             has_gone_back = Transaction.ending.is_not(None) | Transaction.id.in_(refunded)
             returned = select(Transaction.id).where(Transaction.id.in_(ids), has_gone_back)
             yield row.number, unit.session.scalar(returned.limit(1)) is not None

@@ -95,7 +95,10 @@ def _format_nature(receipt: TaxReceiptRow) -> str:
         return in_money
     if waived == receipt.amount:
         return in_expenses
-    return f"{in_money} ({format_money(receipt.amount - waived, EUR)}). {in_expenses} ({format_money(waived, EUR)})"
+    if not receipt.donor.is_company:
+        in_expenses = _("Expenses incurred by volunteers, who expressly waive their refund")
+    parts = ((in_money, receipt.amount - waived), (in_expenses, waived))
+    return " ".join(_("{nature}: {amount}.", nature=nature, amount=format_money(part, EUR)) for nature, part in parts)
 
 
 def _build_mentions(receipt: TaxReceiptRow) -> tuple[LetterPart, ...]:

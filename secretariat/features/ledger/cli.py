@@ -81,6 +81,7 @@ def add_commands(commands: Any) -> None:
     refund.add_argument("amount", metavar=_("AMOUNT"))
     refund.add_argument("--account", metavar="NAME", required=True)
     refund.add_argument("--category", metavar="NAME")
+    refund.add_argument("--again", action="store_true")
     for parser in (account, income, expense, transfer, refund):
         parser.add_argument("--on", metavar=_("DATE"), default="")
     report = add_command(finance, "report", print_report, _("show the financial report of a year"), has_json=True)
@@ -197,6 +198,7 @@ def record_refund(context: CommandContext, arguments: Any) -> None:
     app = context.app
     command = RecordRefund(
         transaction_id=arguments.id,
+        is_another=arguments.again,
         category_id=find_by_name(app.ledger.categories(), arguments.category).id if arguments.category else None,
         amount=_parse_positive_amount(app, arguments.amount),
         refunded_on=_parse_day(app, arguments.on),

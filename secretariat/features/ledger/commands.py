@@ -190,6 +190,7 @@ class RecordRefund:
     refunded_on: date
     account_id: int
     cheque_number: str = ""
+    is_another: bool = False
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)

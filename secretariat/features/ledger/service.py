@@ -475,6 +475,7 @@ def _record_refund(unit: WriteUnit, command: RecordRefund) -> Transaction:
         payer="" if original.party_id else payer,
         method=method,
         cheque_number=command.cheque_number if method is PaymentMethod.CHEQUE else "",
+        is_another=command.is_another,
     )
     return record_transaction(unit, received)
 

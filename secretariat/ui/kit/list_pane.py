@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from PySide6.QtCore import QModelIndex, Signal
 from PySide6.QtWidgets import QWidget
 
+from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import _
-from secretariat.ui.actions import submit_form_command
+from secretariat.ui.actions import confirm_duplicate_payment, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.record_form import RecordForm
@@ -88,13 +90,20 @@ class ListPane(ListWithSidePanel):
             panel.discard()
             then(result)
 
+        def submit(command: Any) -> None:
+            def on_refused(error: UserError) -> None:
+                if isinstance(error, DuplicatePaymentError) and confirm_duplicate_payment(self._context, panel, error):
+                    submit(replace(command, is_another=True))
+                else:
+                    panel.show_error(error)
+
+            submit_form_command(
+                self._context, panel.form, command, save, on_done=on_saved, on_refused=on_refused, owner=panel
+            )
+
         self.open_form(panel)
         panel.closed.connect(self.close_form)
-        panel.recorded.connect(
-            lambda command: submit_form_command(
-                self._context, panel.form, command, save, on_done=on_saved, on_refused=panel.show_error, owner=panel
-            )
-        )
+        panel.recorded.connect(submit)
 
     def close_form(self) -> None:
         """Close the form, keeping its draft, and return to the list."""

@@ -47,6 +47,10 @@ class Counterpart(NamedTuple):
         """Return whether it may be offered for an amount: money going out is never an income."""
         return amount > 0 or not self.is_income
 
+    def can_be_chosen(self, amount: Decimal) -> bool:
+        """Return whether the full list has it for an amount. For money going out, the gifts stand for a refund."""
+        return self.key is not CategoryKey.BAD_DEBTS and (self.accepts(amount) or self.key is CategoryKey.GIFTS)
+
 
 def choose_category_key(key: CategoryKey, amount: Decimal) -> CategoryKey:
     """Return the category that a shortcut means for an amount: events have one on each side."""

@@ -142,7 +142,9 @@ def _format_title(shares: Sequence[BankLineShare]) -> str:
 def _list_counterparts(choices: MatchChoices, line: ReconciliationLineRow) -> list[tuple[Counterpart, str]]:
     """List a line's categories, those of its own side first, and the other accounts, each with its label."""
     offered = (
-        item for item in choices.counterparts if item.account_id != line.account_id and item.accepts(line.line.amount)
+        item
+        for item in choices.counterparts
+        if item.account_id != line.account_id and item.can_be_chosen(line.line.amount)
     )
     ranks = {line.line.amount > 0: 0, None: 1}
     return [

@@ -350,6 +350,18 @@ def test_a_refund_by_cheque_lowers_its_expense_and_awaits_a_slip(book: BookDrive
     assert (report.income, report.expenses, book.app.dues.undeposited_cheques().total) == (0, 60, 40)
 
 
+def test_the_same_refund_is_recorded_again_once_confirmed(book: BookDriver) -> None:
+    add_rent(book, 100)
+    rent = book.select("Salle").transaction
+    questions: list[str] = []
+    book.window.context.ask = lambda _parent, title, *_more, **_options: not questions.append(title)
+    for _time in range(2):
+        book.page.transactions.start_refund(rent)
+        settle(book.window)
+        book.save(amount="10")
+    assert (len(questions), book.app.ledger.report().expenses) == (1, 80)
+
+
 def test_a_claim_holds_its_receipt_and_is_waived(book: BookDriver, home: Path) -> None:
     scan = home / "ticket.jpg"
     scan.write_bytes(b"scan")
