@@ -16,6 +16,7 @@ from PySide6.QtWidgets import QLabel, QLineEdit
 from benchmarks.baselines.table import PlainDues
 from benchmarks.scenarios.driver import flush_painting, run_program, type_letter, wait_until, wait_until_idle
 from secretariat.core.routes import DuesRoute
+from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.hookspecs.window import PAGES
 from secretariat.ui.shell.main_window import MainWindow
@@ -124,7 +125,9 @@ def _record_payment(window: MainWindow) -> float:
 
     previous_amounts = read_amounts()
     start = time.perf_counter()
-    QTest.keyClick(view.payment.amount, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+    QTest.keyClick(
+        window.findChildren(PaymentDialog)[-1].form.amount, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier
+    )
     wait_until(lambda: all(new != old for new, old in zip(read_amounts(), previous_amounts, strict=True)))
     flush_painting()
     seconds = time.perf_counter() - start

@@ -18,7 +18,7 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.windows import settle
 
 pytestmark = pytest.mark.leaves_home
-FORMS = ("member", "payment", "event", "meeting", "association", "seat")
+FORMS = ("member", "event", "meeting", "association", "seat")
 
 
 @pytest.fixture(params=FORMS)
@@ -28,10 +28,10 @@ def form(opened: MainWindow, request: pytest.FixtureRequest) -> Iterator[FormWid
     if name in ("association", "seat"):
         opened.show_settings(name)
     else:
-        tab = {"member": "members", "payment": "dues", "event": "events", "meeting": "meetings"}[name]
+        tab = {"member": "members", "event": "events", "meeting": "meetings"}[name]
         opened.show_tab(tab)
         settle(opened)
-        (opened.current_page().debts.enter_payment if name == "payment" else opened.new_record)()  # type: ignore[attr-defined]
+        opened.new_record()
     settle(opened)
     visible_form = next(
         child for child in opened.findChildren(FormWidget) if child.isVisible() and len(child.fields) > 2

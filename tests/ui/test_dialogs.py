@@ -31,6 +31,7 @@ from secretariat.features.dues.ui.rates_view import (
 )
 from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog, ask_and_enrol
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
+from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog, open_payment_form
 from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
 from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
 from secretariat.features.events.ui.detail_panel import open_attendance, open_badges, open_half_days
@@ -288,6 +289,9 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     MergeTargetPicker: on_members(lambda acts, rows: acts.merge_with(rows[0])),
     UnmergeDialog: on_members(separation),
     RequestAnnualDuesDialog: lambda window: window.go_to(NewCampaignRoute()),
+    PaymentDialog: lambda window: open_payment_form(
+        window, window.context, party_id=window.context.opened.dues.debts()[0].party_id
+    ),
     MarkPaidDialog: lambda window: ask_and_mark_paid(
         window, window.context, [window.context.opened.dues.debts()[0].party_id]
     ),

@@ -16,6 +16,7 @@ from secretariat.core.routes import DuesRoute
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.season_view import SeasonView
+from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.double_click_guard import DoubleClickGuard
@@ -55,14 +56,20 @@ def chosen(campaign: SeasonView) -> DueRow:
     return row
 
 
+def begin_payment(campaign: SeasonView, hands: SimulatedUser) -> PaymentDialog:
+    campaign.new_record()
+    hands.wait(200)
+    hands.type("100")
+    return campaign.window().findChild(PaymentDialog)
+
+
 def test_a_double_click_records_one_payment(opened: MainWindow, campaign: SeasonView, hands: SimulatedUser) -> None:
     """DUES-01"""
     before, row = recorded(opened), chosen(campaign)
-    campaign.payment.amount.set_value(Decimal(100))
-    campaign.payment.form.changed.emit("amount")
-    hands.double_click(campaign.payment.record)
+    dialog = begin_payment(campaign, hands)
+    hands.double_click(dialog.record)
     assert sorted(recorded(opened)) == sorted([*before, (row.party_id, Decimal(100))])
-    assert campaign.payment.payer.value() is None, "nothing stays that could be recorded again"
+    assert QApplication.activeModalWidget() is None, "nothing stays that could be recorded again"
 
 
 def test_a_slow_second_click_records_nothing_that_nobody_has_read(
@@ -70,9 +77,11 @@ def test_a_slow_second_click_records_nothing_that_nobody_has_read(
 ) -> None:
     """DUES-01: half a second apart is no double click for the system, and one gesture for a hand."""
     before = recorded(opened)
-    for _click in range(2):
-        hands.click(campaign.payment.record)
-        hands.wait(100)
+    record = begin_payment(campaign, hands).record
+    point = opened.mapFromGlobal(record.mapToGlobal(record.rect().center()))
+    hands.click(record)
+    hands.wait(100)
+    hands.click(opened, point)
     assert len(recorded(opened)) == len(before) + 1
 
 
@@ -120,12 +129,10 @@ def test_clicking_again_and_again_while_the_computer_is_slow_records_once(
 ) -> None:
     """DUES-01"""
     before, row = recorded(opened), chosen(campaign)
-    campaign.payment.amount.set_value(Decimal(100))
-    campaign.payment.form.changed.emit("amount")
-    opened.activateWindow()
+    dialog = begin_payment(campaign, hands)
     with hands.slow_computer():
         for _impatient in range(3):
-            hands.click(campaign.payment.record)
+            hands.click(dialog.record)
             hands.press("Ctrl+Return")
     assert sorted(recorded(opened)) == sorted([*before, (row.party_id, Decimal(100))])
 

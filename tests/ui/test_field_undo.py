@@ -8,7 +8,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.application import Application
-from secretariat.core.routes import DuesRoute
+from secretariat.core.routes import NewPaymentRoute
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
@@ -27,19 +27,15 @@ def an_application(window: MainWindow) -> Application:
 
 
 def a_payment(window: MainWindow, hands: SimulatedUser) -> QWidget:
-    window.go_to(DuesRoute())
-    settle(window)
-    window.new_record()
+    window.go_to(NewPaymentRoute())
     settle(window)
     page = window.current_page()
     assert isinstance(page, DuesPage)
-    panel = page.season.payment
-    owing = next(row for row in page.season.list.table.shown_rows() if row.balance)
-    panel.payer_chosen.emit(owing.id)
-    settle(window)
-    hands.type("VIR 12", into=panel.reference)
+    hands.type(an_application(window).dues.debts()[0].name)
+    hands.press("Return")
+    hands.type("12")
     hands.press("Ctrl+Return")
-    return panel.reference
+    return page.batch.row.number
 
 
 def an_arrival(window: MainWindow, hands: SimulatedUser) -> QWidget:
@@ -109,8 +105,8 @@ def test_letters_are_taken_back_and_nothing_recorded_however_often_the_key_is_pr
     last = app.history(limit=1)[0].id
     page = opened.current_page()
     assert isinstance(page, DuesPage)
-    hands.type("abc", into=page.season.payment.reference)
+    hands.type("abc", into=page.batch.row.number)
     hands.press("Ctrl+Z", "Ctrl+Z", "Ctrl+Z")
     settle(opened)
-    assert page.season.payment.reference.text() == ""
+    assert page.batch.row.number.text() == ""
     assert app.history(limit=1)[0].id == last

@@ -114,7 +114,9 @@ def iter_other_debt_todos(debts: DebtsDetail, *, has_list: bool) -> Iterator[Tod
     route: Route
     verb, route = pgettext("dues", "Remind"), SendReceivableRemindersRoute()
     if not (to_remind := debts.list_others_to_remind()):
-        verb, route = (_("See"), LateDuesRoute()) if has_list else (_("Collect"), CollectReceivableRoute(late[0].id))
+        verb, route = (
+            (_("See"), LateDuesRoute()) if has_list else (_("Record a payment"), CollectReceivableRoute(late[0].id))
+        )
     names = list(dict.fromkeys(debt.name or debt.label for debt in late))
     yield TodoItem(
         key="other-debts",

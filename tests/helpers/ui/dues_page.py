@@ -16,6 +16,8 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.routes import DuesRoute, Route
 from secretariat.db.store import Store
 from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.dues.ui.payment_form import PaymentForm
+from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.ui.context import UiContext, make_context
 from secretariat.ui.theme import Theme
 from tests.helpers.services.dues_sample import prepare_with_dues
@@ -54,10 +56,9 @@ class Screen:
 
     def settle(self) -> None:
         """Let every job end and every answer arrive."""
-        follow = self.page.season._selection_timer
-        self.qtbot.waitUntil(lambda: not follow.isActive() and not self.context.runner.pending())
+        self.qtbot.waitUntil(lambda: not self.context.runner.pending())
         QApplication.processEvents()
-        self.qtbot.waitUntil(lambda: not follow.isActive() and not self.context.runner.pending())
+        self.qtbot.waitUntil(lambda: not self.context.runner.pending())
 
     def shown(self) -> list[str]:
         return [row.name for row in self.page.season.list.model.shown_rows()]
@@ -68,7 +69,15 @@ class Screen:
         table.select_id(row.id)
         self.settle()
 
+    def open_payment(self, name: str) -> PaymentForm:
+        self.select(name)
+        self.page.new_record()
+        self.settle()
+        return self.page.findChildren(PaymentDialog)[-1].form
+
     def close(self) -> None:
+        for dialog in self.page.findChildren(PaymentDialog):
+            dialog.reject()
         self.context.runner.close()
 
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QDialog, QScrollBar, QWidget
 
+from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
@@ -76,6 +77,8 @@ def editors(window: MainWindow) -> Iterator[None]:
         settle(window)
         (window.current_page().debts.enter_payment if key == "dues" else window.new_record)()  # type: ignore[attr-defined]
         yield
+        for dialog in window.findChildren(PaymentDialog):
+            dialog.reject()
         window.current_page().on_escape()  # type: ignore[union-attr]
         settle(window)
 

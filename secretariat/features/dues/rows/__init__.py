@@ -358,10 +358,6 @@ class PaymentDraft:
     currency: str
     others: tuple[OpenDue, ...] = ()
 
-    @property
-    def proposed_year(self) -> int | None:
-        return next((due.charge.year for due in self.dues if due.is_proposed), None)
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ScaleRow:

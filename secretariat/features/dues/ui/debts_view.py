@@ -259,14 +259,17 @@ class DebtorInspector(Inspector):
         self._avatar = Avatar(size=40, square=True)
         self.name, self._about = ElidedLabel("", "title"), ElidedLabel("", "small")
         self.amount, self._since = label("", "fig"), label("", "small", wrap=True)
-        self.pay = button(_("Collect"), "primary", icon="euro", on=self.pay_requested.emit, needs=Permission.MONEY)
+        self.pay = button(
+            _("Record a payment"), "primary", icon="euro", on=self.pay_requested.emit, needs=Permission.MONEY
+        )
         self.remind = button("", icon="send", on=self.remind_requested.emit, needs=Permission.MONEY)
         self.more = icon_button("more", _("Other actions"), on=self.more_requested.emit, kind="secondary")
         top = Panel("surface", margins=(16, 2, 16, 12), spacing=10)
         top.add(
             row(self._avatar, (column(self.name, self._about, spacing=0), 1), spacing=12),
             column(self.amount, self._since, spacing=0),
-            row(self.pay, KeyCap("Return"), None, self.remind, self.more, spacing=6),
+            row(self.pay, KeyCap("Return"), None, spacing=6),
+            row(self.remind, self.more, None, spacing=6),
         )
         self._dues, self._facts, self.history = column(spacing=6), column(spacing=6), TimelineWidget()
         self.panel.add_section(top, rule=False)

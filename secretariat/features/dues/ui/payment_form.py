@@ -215,6 +215,8 @@ class PaymentForm(CardPanel):
     def _watch_cheque(self, line: ChequeLine) -> None:
         for cheque_field in line.fields:
             self._watch(cheque_field.control)
+        before: QWidget = self.cheques.lines[-2].remove if len(self.cheques.lines) > 1 else self.later.remove
+        set_tab_order(self, (before, line.amount, line.number, line.day, line.remove))
 
     # Reading
 
@@ -329,6 +331,7 @@ class PaymentForm(CardPanel):
 
     def _fill(self, entry: PaymentEntry) -> None:
         self._base_entry = entry
+        self._suggested_amount = None
         self.method.set_value(entry.method)
         if entry.paid_on is not None:
             self.paid_on.set_value(entry.paid_on)
@@ -390,7 +393,9 @@ class PaymentForm(CardPanel):
         self.later.field.set_state("")
         self.other_member_link.setVisible(not entry.is_whole)
         self.income_link.setVisible(self.income.isHidden())
-        self._links.setVisible(not self._is_narrow)
+        is_plain_income = entry.is_whole and entry.method is not PaymentMethod.CHEQUE
+        self.name.setPlaceholderText(_("Optional") if is_plain_income else _("Name or number"))
+        self._links.setVisible(not (self._is_narrow or is_plain_income))
         self.record.setEnabled(not self.is_blank)
         self.record.setText(pgettext("payment", "Correct") if entry.corrected else pgettext("payment", "Record"))
         self.changed.emit()
@@ -489,20 +494,20 @@ class PaymentForm(CardPanel):
     def add_cheque(self) -> None:
         """Divide the payment into two cheques, or into one more."""
         if not self.cheques.lines:
-            self.cheques.add(Cheque(ZERO, self.number.text(), self.later.day.value() or self._today()))
+            self.cheques.add(Cheque(ZERO, self.number.text(), self.later.day.value()))
             self.number.clear()
             self._close_line(self.later)
         self.cheques.add_next()
         self.focus(self._get_next_field(self.amount))
         self._on_edited()
 
-    def _remove_cheque(self) -> None:
-        self.cheques.remove_last()
+    def _remove_cheque(self, index: int) -> None:
+        self.cheques.remove(index)
         if len(self.cheques.lines) == 1:
             (cheque,) = self.cheques.value()
             self.cheques.set_value(())
             self.number.setText(cheque.number)
-            if cheque.deposit_from is not None and cheque.deposit_from > self._today():
+            if cheque.deposit_from is not None:
                 self.later.day.set_value(cheque.deposit_from)
                 self.later.show()
         self._on_edited()
@@ -566,8 +571,9 @@ class PaymentForm(CardPanel):
             checks += [
                 (line.amount_field, _get_field_error(line.amount, N_("Enter the amount."))),
                 (line.number_field, _get_number_error(line.number)),
-                (line.day_field, _get_field_error(line.day, N_("Enter the agreed date, or remove this line."))),
             ]
+            if line.day.text().strip():
+                checks.append((line.day_field, _get_field_error(line.day, N_("Enter a future date."))))
         split = entry.split_own_amount(cache)
         seen_ids = {entry.party_id}
         for other in (other for other in self.others if not other.is_blank):
@@ -709,18 +715,21 @@ class PaymentForm(CardPanel):
         if event.key() == Qt.Key.Key_Down and watched is self.name and self.is_blank:
             self.list_requested.emit()
             return True
-        if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+        if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not is_submit_key(event):
             return False
         if not event.isAutoRepeat():
             self._on_enter(watched, is_forced=is_submit_key(event))
         return True
 
     def _on_enter(self, control: QObject, *, is_forced: bool) -> None:
-        if isinstance(control, PayerNameEdit) and control.choice is None and not (is_forced and not control.text()):
+        may_skip = is_forced or self.income.is_whole.isChecked()
+        if isinstance(control, PayerNameEdit) and control.choice is None and (control.text() or not may_skip):
             if not control.accept_suggestion():
                 control.update_suggestions()
         elif is_forced or self._to_confirm is not None:
             self.submit()
+        elif control is self.name and not self.amount.text():
+            self.focus(self.amount)
         elif control in (self.name, self.amount, self.paid_on):
             self.focus(self._get_next_field(control))
         elif following := [after for line, after in pairwise(self.cheques.lines) if line.number is control]:

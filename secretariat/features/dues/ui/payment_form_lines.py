@@ -26,6 +26,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.file_button import FileButton
 from secretariat.ui.widgets.basic_controls import (
     button,
+    clear_layout,
     column,
     icon_button,
     label,
@@ -90,6 +91,7 @@ class ChequeLine(QWidget):
         self.amount = MoneyEdit(currency=currency)
         self.number = SelectOnFocusEdit()
         self.day = DateEdit(DateTense.COMING, today=today)
+        self.day.setPlaceholderText(_("With the next slip"))
         self.amount_field = FieldRow(_("Amount of cheque {rank}", rank=rank), self.amount)
         self.number_field = FieldRow(_("Cheque n°"), self.number)
         self.day_field = FieldRow(_("To be banked from"), self.day)
@@ -102,7 +104,7 @@ class ChequeList(QWidget):
     """Enter several cheques for one payment. They share its amount equally until the user types one of theirs."""
 
     line_added = Signal(object)
-    remove_requested = Signal()
+    remove_requested = Signal(int)
 
     def __init__(self, cache: PayerCache, today: Callable[[], date]) -> None:
         super().__init__()
@@ -117,8 +119,8 @@ class ChequeList(QWidget):
         return tuple(Cheque(line.amount.value() or ZERO, line.number.text(), line.day.value()) for line in self.lines)
 
     def set_value(self, cheques: Sequence[Cheque]) -> None:
-        while self.lines:
-            self.remove_last()
+        clear_layout(self._column)
+        self.lines = []
         for cheque in cheques:
             self.add(cheque)
         self._is_even = not cheques
@@ -130,9 +132,7 @@ class ChequeList(QWidget):
         line.number.setText(cheque.number)
         line.day.set_value(cheque.deposit_from)
         line.amount.textEdited.connect(self._stop_sharing)
-        line.remove.clicked.connect(self.remove_requested)
-        if self.lines:
-            self.lines[-1].remove.setEnabled(False)
+        line.remove.clicked.connect(lambda: self.remove_requested.emit(self.lines.index(line)))
         self.lines.append(line)
         self._column.addWidget(line)
         line.show()
@@ -143,13 +143,12 @@ class ChequeList(QWidget):
         """Add a cheque to be deposited a month after the last one."""
         self.add(Cheque(ZERO, "", add_months(self.lines[-1].day.value() or self._today(), 1)))
 
-    def remove_last(self) -> None:
-        line = self.lines.pop()
-        self._column.removeWidget(line)
-        line.hide()
-        line.deleteLater()
-        if self.lines:
-            self.lines[-1].remove.setEnabled(True)
+    def remove(self, index: int) -> None:
+        cheques = list(self.value())
+        del cheques[index]
+        is_even = self._is_even
+        self.set_value(cheques)
+        self._is_even = is_even
 
     def share(self, total: Decimal) -> None:
         """Divide an amount among the cheques; the first takes what rounding leaves."""
@@ -176,7 +175,7 @@ class OtherIncomeLine(QWidget):
         self.receipt = FileButton(context, _("Attach a receipt"), "")
         self.is_whole = QCheckBox(_("The whole amount (no dues paid)"))
         self.field = FieldRow(_("Category"), self.category)
-        self.field.setFixedWidth(280)
+        self.field.setFixedWidth(340)
         self.remove = icon_button("x", _("Remove this line"), on=self.closed.emit)
         fields = row(
             (self.field, ALIGN_TOP),

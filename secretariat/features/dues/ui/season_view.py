@@ -205,6 +205,7 @@ class SeasonView(QWidget):
         return lambda app: app.dues.refresh_season_list(season, due_ids)
 
     def _show_season(self, season: SeasonList) -> None:
+        is_first = self._season is None
         self._season = season
         self.year_actions.season = season
         self.column_context.currency = season.currency
@@ -217,6 +218,8 @@ class SeasonView(QWidget):
         self._split.set_empty(is_empty)
         if is_empty:
             self._show_empty_state(season)
+        elif is_first and self._has_calls:
+            self._select_first_debtor()
 
     def _show_what_is_used(self, season: SeasonList) -> None:
         """Show the filters, columns and offers that apply to a season, and hide the others."""
@@ -248,6 +251,11 @@ class SeasonView(QWidget):
             self.list.model.set_filter("activity", None)
         else:
             self.list.model.set_filter("activity", lambda member: activity_id in member.activity_ids)
+
+    def _select_first_debtor(self) -> None:
+        unpaid = next((member for member in self.list.model.shown_rows() if member.balance > 0), None)
+        if unpaid is not None:
+            self.list.table.select_id(unpaid.id)
 
     def _is_empty(self, season: SeasonList) -> bool:
         if self._has_calls:

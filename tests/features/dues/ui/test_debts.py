@@ -6,7 +6,6 @@ from datetime import timedelta
 
 import pytest
 from PySide6.QtWidgets import QPushButton
-from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
@@ -19,6 +18,7 @@ from secretariat.features.dues.rows.debts import CollectionStatus
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason
 from secretariat.features.dues.ui.debts_view import DebtsView
 from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rules import PaymentMethod
@@ -268,9 +268,10 @@ def test_a_low_window_shows_the_button_and_all_three_years_that_a_payment_settle
     assert len(view.list.table.current_row().dues) == 3
     hands.press("Return")
     hands.wait(200)
-    panel = next(child for child in view.findChildren(PaymentPanel) if child.isVisible())
-    for part in (panel.record, panel.amount, panel.allocation):
+    dialog = opened.findChild(PaymentDialog)
+    for part in (dialog.record, dialog.form.amount, dialog.form.debts):
         assert part.visibleRegion().boundingRect() == part.rect()
+    dialog.reject()
 
 
 def test_ctrl_n_types_payments_in_a_row_whoever_is_chosen(

@@ -9,7 +9,7 @@ from inspect import unwrap
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QDialog, QLabel, QMenu, QWidget
 from pytestqt.qtbot import QtBot
 
@@ -29,28 +29,30 @@ from secretariat.features.dues.routes import (
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.ui.campaign_actions import RequestDuesDialog
 from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.invoices.commands import IssueInvoices
+from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.ui.context import make_context
 from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.list_export import build_exportable_list
 from secretariat.ui.theme import Theme
 from tests.helpers.services.dues_sample import add_member, build_dues_call, prepare, prepare_with_dues, save_scale
+from tests.helpers.services.other_debts import add_sale
 from tests.helpers.ui.dues_page import NOON, Screen
 from tests.helpers.ui.dues_page import app as app
 from tests.helpers.ui.dues_page import members as members
 from tests.helpers.ui.dues_page import screen as screen
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
-from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import preview_shown
 
 
-def test_the_campaign_shows_its_figures_its_dues_and_the_first_payment_to_type(screen: Screen) -> None:
+def test_the_campaign_shows_its_figures_its_dues_and_the_first_debtor(screen: Screen) -> None:
     view = screen.page.season
     assert screen.shown() == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
     assert view.card.title.text() == "Cotisations 2027"
     assert view.card.late._amount.text() == "2\u202f100,00\u00a0€"
-    assert view.payment.payer.text() == "Atelier Brume · 0001"
-    assert view.payment.amount.value() == Decimal("600.00")
+    assert view.list.table.current_row().name == "Atelier Brume"
     assert view.list.footer.left.text().startswith("3 adhérents · demandé 2\u202f100,00\u00a0€")
 
 
@@ -61,25 +63,21 @@ def test_nothing_is_cut_and_everything_has_a_name(screen: Screen) -> None:
         assert_no_cut_text(screen.page)
         assert_accessible(screen.page)
     screen.page.show_subtab("dues")
-    screen.page.season.payment.method.set_value(PaymentMethod.CHEQUE)
     screen.page.resize(1366, 639)
     screen.settle()
     assert_no_cut_text(screen.page)
-    bar = screen.page.season.payment.scroller.horizontalScrollBar()
-    assert bar.maximum() == 0, "the panel is wider than its place"
 
 
 def test_a_payment_is_typed_and_recorded_from_the_keyboard(screen: Screen, app: Application) -> None:
     view = screen.page.season
-    screen.select("Caillou & Fils")
-    screen.page.new_record()
+    form = screen.open_payment("Caillou & Fils")
     qtbot = screen.qtbot
-    view.payment.amount.selectAll()
-    qtbot.keyClicks(view.payment.amount, "100")
-    assert view.payment.allocation._lines[0].rest.text() == "200,00\u00a0€"
-    view.payment.method.set_value(PaymentMethod.CHEQUE)
-    qtbot.keyClicks(view.payment.cheque, "4471208")
-    qtbot.keyClick(view.payment.cheque, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+    form.amount.selectAll()
+    qtbot.keyClicks(form.amount, "100")
+    assert form.debts._lines[0].rest.text() == "200,00\u00a0€"
+    form.method.set_value(PaymentMethod.CHEQUE)
+    qtbot.keyClicks(form.number, "4471208")
+    qtbot.keyClick(form.number, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
     screen.settle()
     (payment,) = app.dues.payments()
     assert (payment.name, payment.amount, payment.method, payment.cheque_number) == (
@@ -91,86 +89,29 @@ def test_a_payment_is_typed_and_recorded_from_the_keyboard(screen: Screen, app: 
     row = view.list.table.current_row()
     assert row is not None
     assert (row.name, row.balance) == ("Caillou & Fils", Decimal("200.00"))
-    assert (view.payment.payer.value(), view.payment.amount.value()) == (None, None), "ready for the next cheque"
-    assert view.payment.method.value() is PaymentMethod.CHEQUE
+    assert QApplication.activeModalWidget() is None
 
 
-@pytest.mark.parametrize("waits_for_panel", [False, True])
-def test_a_payment_begun_before_the_panel_has_followed_the_list_is_that_of_the_chosen_member(
-    screen: Screen, members: dict[str, int], hands: SimulatedUser, waits_for_panel: bool
-) -> None:
-    view = screen.page.season
-    view._selection_timer.setInterval(60_000)
-    view.list.table.setFocus()
-    with hands.slow_computer():
-        view.list.table.select_id(next(row.id for row in view.list.model.rows if row.name == "Nacelle"))
-        hands.wait(60_000 if waits_for_panel else 0)
-        screen.page.new_record()
-        assert screen.page.focusWidget() is not view.payment.amount, "it is still that of the member before"
-    assert (view.payment.party_id, screen.page.focusWidget()) == (members["Nacelle"], view.payment.amount)
-
-
-@pytest.mark.parametrize("shown", ["all", "open"])
-def test_after_each_payment_the_next_cheque_finds_an_empty_form_whatever_the_list_shows(
-    screen: Screen, app: Application, shown: str
-) -> None:
-    """The line that was double-clicked before came back with its amount, one key from being recorded."""
-    view = screen.page.season
-    view.list.select_filter(shown)
-    view._close_panel()
-    screen.select("Caillou & Fils")
-    view.list.table.activated_row.emit(view.list.table.current_row())
+def test_a_refused_day_takes_the_focus_and_nothing_typed_is_lost(screen: Screen, app: Application) -> None:
+    form = screen.open_payment("Atelier Brume")
+    form.paid_on.set_value(date(2027, 6, 2))
+    form.submit()
     screen.settle()
-    button = view.payment.record.mapTo(screen.page, QPoint())
-    for name in ("Nacelle", "Atelier Brume"):
-        view.payment.payer.set_value(next(payer.party_id for payer in app.dues.payers() if payer.name == name))
-        view.payment.payer.value_changed.emit(view.payment.payer.value())
-        screen.settle()
-        view.payment.submit()
-        screen.settle()
-        assert (view.payment.payer.text(), view.payment.amount.value()) == ("", None)
-        assert screen.page.focusWidget() is view.payment.payer
-        assert view.payment.record.mapTo(screen.page, QPoint()) == button, "the mouse stays there"
-    assert sorted(payment.name for payment in app.dues.payments()) == ["Atelier Brume", "Nacelle"]
-
-
-def test_an_excess_is_kept_as_credit_and_only_a_likely_typo_is_questioned(screen: Screen, app: Application) -> None:
-    view, questions = screen.page.season, []
-    screen.context.ask = lambda _parent, title, *_args, **_options: questions.append(title)
-    screen.select("Caillou & Fils")
-    view.payment.amount.selectAll()
-    screen.qtbot.keyClicks(view.payment.amount, "3000")
-    view.payment.submit()
-    screen.settle()
-    assert (app.dues.payments(), len(questions)) == ((), 1)
-    view.payment.amount.selectAll()
-    screen.qtbot.keyClicks(view.payment.amount, "350")
-    assert view.payment.allocation.credit_label.text() == "Le trop-perçu de 50,00\xa0€ sera conservé en avoir."
-    view.payment.submit()
-    screen.settle()
-    assert app.dues.payments()[0].credit == Decimal("50.00")
-
-
-def test_a_refused_day_is_said_beside_its_field_and_nothing_typed_is_lost(screen: Screen, app: Application) -> None:
-    panel = screen.page.season.payment
-    panel.paid_on.set_value(date(2027, 6, 2))
-    panel.submit()
-    screen.settle()
-    assert panel.form.fields["paid_on"].state == "error"
-    assert "Saisissez une date passée" in panel.form.fields["paid_on"].message
-    assert panel.amount.value() == Decimal("600.00")
+    assert form.window().focusWidget() is form.paid_on
+    assert "Saisissez une date passée" in form.strip.text.text()
+    assert form.amount.value() == Decimal("600.00")
     assert app.dues.payments() == ()
 
 
 def test_what_was_typed_for_a_member_is_found_again(screen: Screen) -> None:
-    panel = screen.page.season.payment
-    screen.select("Caillou & Fils")
-    panel.amount.selectAll()
-    screen.qtbot.keyClicks(panel.amount, "123")
-    screen.select("Nacelle")
-    assert panel.amount.value() == Decimal("1200.00")
-    screen.select("Caillou & Fils")
-    assert panel.amount.value() == Decimal("123.00")
+    form = screen.open_payment("Caillou & Fils")
+    form.amount.selectAll()
+    screen.qtbot.keyClicks(form.amount, "123")
+    form.window().reject()
+    for name, amount in (("Nacelle", 1200), ("Caillou & Fils", 123), ("Caillou & Fils", 300)):
+        form = screen.open_payment(name)
+        assert form.amount.value() == amount
+        form.window().cancel.click()
 
 
 def paid(app: Application, members: dict[str, int], name: str, amount: int, day: int = 28) -> None:
@@ -181,25 +122,24 @@ def paid(app: Application, members: dict[str, int], name: str, amount: int, day:
 def test_an_open_payment_follows_what_was_paid_elsewhere_and_keeps_what_was_typed(
     screen: Screen, app: Application, members: dict[str, int]
 ) -> None:
-    view, panel = screen.page.season, screen.page.season.payment
-    view.list.select_filter("open")
-    screen.select("Caillou & Fils")
-    screen.qtbot.keyClicks(panel.reference, "VIR CAILLOU")
+    screen.page.season.list.select_filter("open")
+    form = screen.open_payment("Caillou & Fils")
+    screen.qtbot.keyClicks(form.reference, "VIR CAILLOU")
     paid(app, members, "Caillou", 100)
     screen.settle()
-    assert (panel.reference.text(), panel.amount.value()) == ("VIR CAILLOU", Decimal("200.00"))
-    assert "200,00" in panel.strip.text.text(), "who types learns that the amount is another one"
+    assert (form.reference.text(), form.amount.value()) == ("VIR CAILLOU", Decimal("200.00"))
+    assert "200,00" in form.strip.text.text(), "who types learns that the amount is another one"
     paid(app, members, "Caillou", 200)
     screen.settle()
     assert "Caillou & Fils" not in screen.shown(), "it has left the list of those who owe"
-    assert (panel.payer.text()[:7], panel.reference.text(), panel.amount.value()) == ("Caillou", "VIR CAILLOU", None)
-    assert panel.allocation._lines == []
+    assert (form.name.text()[:7], form.reference.text(), form.amount.value()) == ("Caillou", "VIR CAILLOU", None)
+    assert form.debts._lines == []
 
 
 def test_a_due_that_was_unticked_stays_so_when_another_one_is_paid_elsewhere(
     screen: Screen, app: Application, members: dict[str, int]
 ) -> None:
-    card, party_id = screen.page.season.payment.allocation, members["Caillou"]
+    card, party_id = screen.open_payment("Caillou & Fils").debts, members["Caillou"]
     due = app.dues.payment_draft(party_id).dues[0]
     dues = tuple(replace(due, charge=replace(due.charge, id=id_)) for id_ in (901, 902))
     card.set_draft(replace(app.dues.payment_draft(party_id), dues=dues))
@@ -208,74 +148,35 @@ def test_a_due_that_was_unticked_stays_so_when_another_one_is_paid_elsewhere(
     assert [line.box.isChecked() for line in card._lines] == [False, True]
 
 
-def test_a_payer_chosen_by_hand_stays_when_the_list_is_read_again(
-    screen: Screen, app: Application, members: dict[str, int]
-) -> None:
-    panel = screen.page.season.payment
-    screen.select("Atelier Brume")
-    screen.page.season.payment_controller.load_member(members["Nacelle"])
-    screen.settle()
-    screen.qtbot.keyClicks(panel.reference, "VIR")
-    paid(app, members, "Caillou", 100)
-    screen.settle()
-    assert (panel.party_id, panel.reference.text()) == (members["Nacelle"], "VIR")
-
-
-def test_a_name_typed_before_the_members_were_read_is_found_when_they_are(screen: Screen, app: Application) -> None:
-    """The list of dues is there first: a large association's payers come while one types."""
-    panel = screen.page.season.payment
-    panel.payer.set_payers(())
-    panel.reset_form()
-    screen.qtbot.keyClicks(panel.payer, "nacelle")
-    assert panel.payer.value() is None
-    panel.payer.set_payers(app.dues.payers())
-    assert panel.payer.value() is not None
-
-
 def test_what_was_typed_goes_with_the_member_who_is_corrected(screen: Screen, members: dict[str, int]) -> None:
-    panel = screen.page.season.payment
-    screen.select("Atelier Brume")
-    panel.amount.selectAll()
-    screen.qtbot.keyClicks(panel.amount, "120")
-    panel.payer.selectAll()
-    screen.qtbot.keyClicks(panel.payer, "nacelle")
-    popup = panel.payer.completer().popup()
-    assert popup is not None
-    screen.qtbot.keyClick(popup, Qt.Key.Key_Down)
-    screen.qtbot.keyClick(popup, Qt.Key.Key_Return)
+    form = screen.open_payment("Atelier Brume")
+    form.amount.selectAll()
+    screen.qtbot.keyClicks(form.amount, "120")
+    form.focus(form.name)
+    screen.qtbot.keyClicks(form.name, "nacelle")
+    form.name.accept_suggestion()
     screen.settle()
-    assert (panel.party_id, panel.amount.value()) == (members["Nacelle"], Decimal(120))
+    assert (form.name.party_id, form.amount.value()) == (members["Nacelle"], Decimal(120))
     assert screen.context.drafts.names() == (), "nothing was begun for the other one"
 
 
 def test_a_payment_typed_before_another_seat_recorded_one_is_asked_about(
     screen: Screen, app: Application, members: dict[str, int]
 ) -> None:
-    panel = screen.page.season.payment
-    screen.select("Caillou & Fils")
-    panel.amount.selectAll()
-    screen.qtbot.keyClicks(panel.amount, "100")
+    form = screen.open_payment("Caillou & Fils")
+    form.amount.selectAll()
+    screen.qtbot.keyClicks(form.amount, "100")
     screen.context.feed.blockSignals(True)  # another seat, whose notice is still on its way
     paid(app, members, "Caillou", 100)
     screen.context.feed.blockSignals(False)
-    panel.submit()
+    form.submit()
     screen.settle()
     assert len(app.dues.payments()) == 1
-    assert "200,00" in panel.strip.text.text()
-    assert panel.amount.value() == Decimal(100)
-    panel.submit()
+    assert "200,00" in form.strip.text.text()
+    assert form.amount.value() == Decimal(100)
+    form.submit()
     screen.settle()
     assert len(app.dues.payments()) == 2, "asked once, then it is meant"
-
-
-def test_after_a_closed_panel_the_payment_is_that_of_the_chosen_row(screen: Screen) -> None:
-    view = screen.page.season
-    screen.select("Caillou & Fils")
-    view._close_panel()
-    screen.select("Nacelle")
-    screen.page.new_record()
-    screen.settle()
-    assert view.payment.payer.text().startswith("Nacelle")
 
 
 @pytest.mark.parametrize("part", ["campaign", "payments"])
@@ -291,19 +192,6 @@ def test_a_payment_begun_from_elsewhere_asks_who_pays(screen: Screen, part: str)
     row = screen.page.batch.row
     assert (row.name.text(), row.amount.value()) == ("", None)
     assert screen.page.focusWidget() is row.name
-
-
-def test_a_member_is_found_by_words_in_any_order(screen: Screen) -> None:
-    panel = screen.page.season.payment
-    panel.reset_form()
-    screen.qtbot.keyClicks(panel.payer, "fils cail")
-    popup = panel.payer.completer().popup()
-    assert popup is not None
-    screen.qtbot.keyClick(popup, Qt.Key.Key_Down)
-    screen.qtbot.keyClick(popup, Qt.Key.Key_Return)
-    screen.settle()
-    assert panel.payer.text() == "Caillou & Fils · 0002"
-    assert panel.amount.value() == Decimal("300.00")
 
 
 def test_chips_and_search_narrow_the_list_and_an_empty_one_says_why(screen: Screen, app: Application) -> None:
@@ -349,7 +237,7 @@ def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen
     form.submit()
     screen.settle()
     assert app.dues.member_dues(row.id)[0].called == Decimal("900.00")
-    assert view._split.side.currentWidget() is view.payment
+    assert not view._split.is_panel_shown
 
 
 def test_a_payment_is_cancelled_with_its_reason(screen: Screen, app: Application) -> None:
@@ -709,4 +597,25 @@ def test_a_form_that_is_asked_for_right_after_its_row_stays(screen: Screen) -> N
     screen.settle()
     assert isinstance(view._split.form(), SideForm)
     view.on_escape()
-    assert view.payment.payer.text().startswith("Caillou & Fils")
+    assert not view._split.is_panel_shown
+
+
+@pytest.mark.parametrize("in_batch", [False, True])
+def test_an_invoice_number_finds_its_debt_and_leaves_the_dues(
+    screen: Screen, app: Application, members: dict[str, int], in_batch: bool
+) -> None:
+    sale_id = add_sale(app, "Formation", 80, party_id=members["Caillou"])
+    app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(sale_id,), taxation=next(iter(Taxation))))
+    if in_batch:
+        screen.page.go_to(NewPaymentRoute())
+        screen.settle()
+        form = screen.page.batch.row
+    else:
+        form = screen.open_payment("Nacelle")
+    form.focus(form.name)
+    screen.qtbot.keyClicks(form.name, "FAC-2027-0001")
+    form.name.accept_suggestion()
+    screen.settle()
+    form.submit()
+    screen.settle()
+    assert [(part.label, part.amount) for part in app.dues.payments()[0].parts] == [("Formation", 80)]

@@ -401,7 +401,7 @@ def test_a_copy_that_can_only_be_read_has_no_button_that_records(window: MainWin
         page.debts.card.pay,
         page.debts.inspector.pay,
         page.payments.entry_button,
-        page.season.payment.record,
+        page.season.has_paid,
         page.payments.inspector.cancel,
         get_members_page(window).inspector.payment,
     )
@@ -464,7 +464,7 @@ def test_a_sale_of_the_same_amount_as_the_dues_is_paid_when_it_is_the_one_asked_
     window.go_to(CollectReceivableRoute(add_sale(get_app(window), "Formation", 300, party_id=CAILLOU)))
     settle(window)
     enter(hands, "", "11")
-    assert list_parts(batch) == [[("Formation", 300)]]
+    assert [(part.label, part.amount) for part in get_app(window).dues.payments()[0].parts] == [("Formation", 300)]
 
 
 def test_an_earlier_slip_takes_the_cheques_of_its_day_to_the_chosen_bank_and_one_bounces_with_a_fee(

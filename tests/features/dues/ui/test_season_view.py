@@ -6,12 +6,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date, datetime
 from decimal import Decimal
+from unittest.mock import Mock
 from zoneinfo import ZoneInfo
 
 import pytest
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton
 from pytestqt.qtbot import QtBot
-from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector, PaymentPanel
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -35,6 +36,7 @@ from secretariat.features.dues.ui.rates_view import NewSeasonDialog
 from secretariat.features.dues.ui.season_columns import EARLIER, TO_RENEW
 from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog
+from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.member_directory.ui.filter_definitions import format_state_chip
 from secretariat.features.members.commands import AddMember
@@ -45,7 +47,8 @@ from secretariat.ui.context import make_context
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.theme import Theme
 from tests.helpers.club import create_club
-from tests.helpers.families import add_person
+from tests.helpers.deposit_slips import read_deposit_slip_lines
+from tests.helpers.families import add_families, add_person
 from tests.helpers.ui.dues_page import app  # noqa: F401
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 
@@ -157,12 +160,12 @@ def test_remind_writes_to_the_unpaid_and_once_to_a_couple(club: Club) -> None:
 def test_payment_form_proposes_the_household_rate_to_the_spouse_and_keeps_an_excess(club: Club) -> None:
     club.page.go_to(NewPaymentRoute(club.ids["Denis"]))
     club.settle()
-    panel = club.view.payment_controller.panel
-    assert panel.amount.value() == 65
-    panel.amount.selectAll()
-    club.qtbot.keyClicks(panel.amount, "75")
-    assert "10,00" in panel.allocation.credit_label.text()
-    panel.submit()
+    form = club.page.findChild(PaymentDialog).form
+    assert form.amount.value() == 65
+    form.amount.selectAll()
+    club.qtbot.keyClicks(form.amount, "75")
+    assert "10,00" in form.fields[form.amount].message
+    form.submit()
     club.settle()
     assert (club.statuses()["Claire"], club.totals()) == ("Payé", (65, 65))
     assert flat(club.view.card.apart.text()) == "Avoirs non utilisés : 10,00 €"
@@ -331,32 +334,21 @@ def test_a_new_season_starts_from_the_rates_too(club: Club) -> None:
     club.page.findChild(NewSeasonDialog).reject()
 
 
-def test_the_payment_methods_are_whole_words_that_fit_the_side_panel(club: Club) -> None:
-    selector = PaymentMethodSelector()
-    club.qtbot.addWidget(selector)
-    selector.show()
-    assert "Prélèvement" in [part.text() for part in selector.findChildren(QPushButton)]
-    assert selector.sizeHint().width() <= 320
-
-
-def open_panel_from_dialog(club: Club) -> PaymentPanel:
+def open_form_from_dialog(club: Club) -> PaymentDialog:
     club.settle()
-    club.click(club.page.findChild(MarkPaidDialog).other_amount)
-    club.page.go_to(club.routes[-1])
-    club.settle()
-    return club.view.payment
+    club.click(club.page.findChild(MarkPaidDialog).full_form_link)
+    return club.page.findChild(PaymentDialog)
 
 
-@pytest.mark.parametrize("in_panel", [False, True])
-def test_the_list_of_earlier_debts_collects_the_debt_without_enrolling(club: Club, in_panel: bool) -> None:
+@pytest.mark.parametrize("in_form", [False, True])
+def test_the_list_of_earlier_debts_collects_the_debt_without_enrolling(club: Club, in_form: bool) -> None:
     club.move_to(date(2027, 9, 20))
     club.view.list.select_filter(EARLIER)
     club.choose_action("Alice", "A payé…")
     save = club.page.findChild(MarkPaidDialog).save_button
-    if in_panel:
-        panel = open_panel_from_dialog(club)
-        save = panel.record
-        assert panel.allocation.y() < save.parentWidget().y()
+    if in_form:
+        payment = open_form_from_dialog(club)
+        save = payment.record
     club.click(save)
     assert [(due.year, due.balance) for due in club.app.dues.member_dues(club.ids["Alice"])] == [(2026, 0)]
 
@@ -367,19 +359,19 @@ def test_the_season_can_be_unticked_to_pay_only_an_earlier_debt(club: Club) -> N
     dialog = club.page.findChild(MarkPaidDialog)
     dialog.season_box.click()
     dialog.debt_boxes[2026].click()
-    club.click(open_panel_from_dialog(club).record)
+    club.click(open_form_from_dialog(club).record)
     assert [(due.year, due.balance) for due in club.app.dues.member_dues(club.ids["Alice"])] == [(2026, 0)]
 
 
-def test_one_cheque_in_the_panel_renews_the_family_and_says_so(club: Club) -> None:
+def test_one_cheque_in_the_form_renews_the_family_and_says_so(club: Club) -> None:
     club.app.members.group_into_household([club.ids[name] for name in ("Alice", "Bruno", "Emma")])
     club.open_next_season()
     club.choose_action("Alice", "A payé…")
-    panel = open_panel_from_dialog(club)
-    assert panel.amount.value() == 65
+    payment = open_form_from_dialog(club)
+    assert payment.form.amount.value() == 65
     changes: list[Changes] = []
     club.app.changes.subscribe(changes.append)
-    club.click(panel.record)
+    club.click(payment.record)
     assert [club.statuses()[name] for name in ("Alice", "Bruno", "Emma")] == ["Payé", "Payé", "Gratuit"]
     assert flat(changes[0].label).endswith("avec 3 inscriptions pour 2027-2028")
     club.app.undo()
@@ -387,12 +379,12 @@ def test_one_cheque_in_the_panel_renews_the_family_and_says_so(club: Club) -> No
 
 
 @pytest.mark.parametrize(("payer", "housemate"), [("Alice", "Bruno"), ("Denis", "Claire")])
-def test_a_housemate_unticked_in_the_dialog_stays_so_in_the_panel(club: Club, payer: str, housemate: str) -> None:
+def test_a_housemate_unticked_in_the_dialog_stays_so_in_the_form(club: Club, payer: str, housemate: str) -> None:
     club.app.members.group_into_household([club.ids["Alice"], club.ids["Bruno"]])
     club.open_next_season()
     club.choose_action(payer, "A payé…")
     club.page.findChild(MarkPaidDialog).housemate_boxes[(club.ids[housemate],)].click()
-    club.click(open_panel_from_dialog(club).record)
+    club.click(open_form_from_dialog(club).record)
     assert club.statuses() == dict.fromkeys(RATES, "À renouveler") | {payer: "Payé"}
 
 
@@ -449,13 +441,59 @@ def test_one_cheque_pays_the_earlier_debts_of_a_family_without_enrolling(club: C
     club.move_to(date(2027, 9, 20))
     club.view.list.select_filter(EARLIER)
     club.choose_action("Alice", "A payé…")
-    panel = open_panel_from_dialog(club)
-    boxes = {box.accessibleName().partition(" ")[2]: box for box in panel.allocation.findChildren(QCheckBox)}
-    assert panel.amount.value() == 40
+    payment = open_form_from_dialog(club)
+    boxes = {box.accessibleName().partition(" ")[2]: box for box in payment.form.debts.findChildren(QCheckBox)}
+    assert payment.form.amount.value() == 40
     assert not boxes["2027-2028 · Bruno Martin"].isChecked()
     boxes["2026-2027 · Bruno Martin"].click()
     boxes["2026-2027 · Claire Martin"].click()
-    assert panel.amount.value() == 130
-    panel.cheque.setText("1234567")
-    club.click(panel.record)
+    assert payment.form.amount.value() == 130
+    payment.form.number.setText("1234567")
+    club.click(payment.record)
     assert {(due.year, due.balance) for id_ in family for due in club.app.dues.member_dues(id_)} == {(2026, 0)}
+
+
+def test_one_cheque_takes_three_clicks(club: Club) -> None:
+    table = club.view.list.table
+    club.qtbot.mouseClick(
+        table.viewport(), Qt.MouseButton.LeftButton, pos=table.visualRect(table.model().index(0, 1)).center()
+    )
+    club.click(club.view.has_paid)
+    club.click(club.page.findChild(MarkPaidDialog).save_button)
+    (payment,) = club.app.dues.payments()
+    assert (payment.name, payment.amount, payment.method) == ("Alice Martin", 40, PaymentMethod.CHEQUE)
+
+
+@pytest.mark.parametrize(("is_single", "amounts"), [(True, [80]), (False, [40, 40])])
+def test_children_may_share_a_cheque_which_the_slip_lists_under_their_guardian(
+    club: Club, is_single: bool, amounts: list[int]
+) -> None:
+    family = add_families(club.app)
+    club.app.members.group_into_household([family.hugo, family.lea])
+    club.context.choose = Mock(return_value=is_single)
+    club.settle()
+    club.view.list.search.setText("chevalier")
+    club.view.list.table.selectAll()
+    club.click(club.view.has_paid)
+    club.click(club.page.findChild(MarkPaidDialog).save_button)
+    assert flat(club.context.choose.call_args.args[1].title) == "Un seul chèque ?"
+    assert club.statuses() == {"Hugo": "Payé", "Léa": "Payé"}
+    slip = club.app.dues.create_deposit_slip(club.app.dues.undeposited_cheques().ids)
+    lines = read_deposit_slip_lines(club.app, slip.id)
+    assert [(line.name, line.amount) for line in lines] == [("Sophie Martin", amount) for amount in amounts]
+
+
+def test_batch_entry_offers_the_household_and_counts_a_shared_due_once(club: Club) -> None:
+    club.app.members.group_into_household([club.ids[name] for name in ("Alice", "Bruno", "Claire", "Denis")])
+    club.page.go_to(NewPaymentRoute())
+    club.page.activateWindow()
+    club.settle()
+    form = club.page.batch.row
+    club.qtbot.keyClicks(form.name, "alice")
+    form.name.accept_suggestion()
+    form.amount.selectAll()
+    club.qtbot.keyClicks(form.amount, "130")
+    assert flat(form.household.text.text()) == "Le foyer doit aussi 90,00 € : Bruno Martin et Claire Martin"
+    club.click(form.add_household_link)
+    club.click(form.record)
+    assert (club.totals(), len(club.app.dues.payments())) == ((130, 0), 1)

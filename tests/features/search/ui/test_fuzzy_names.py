@@ -76,23 +76,6 @@ def test_the_search_over_everything_says_that_a_name_is_only_near(
     assert (palette.results_view.hits[0].title.text, palette.message.isVisible()) == (name, False)
 
 
-def test_a_payment_never_goes_to_a_name_that_is_only_near(
-    opened: MainWindow, hands: SimulatedUser, typo: tuple[str, str]
-) -> None:
-    typed, _name = typo
-    opened.go_to(DuesRoute())
-    settle(opened)
-    panel = opened.current_page().season.payment  # type: ignore[attr-defined]
-    hands.click(panel.payer)
-    hands.press("Ctrl+A")
-    hands.type(typed)
-    completions = panel.payer.completer().popup().model()
-    assert completions.index(0, 0).data().endswith("(nom ressemblant)")
-    assert panel.payer.value() is None
-    hands.press("Down", "Return")
-    assert panel.payer.value() is not None
-
-
 def test_a_member_is_found_by_somebody_who_belongs_to_it_and_nobody_is_said(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:

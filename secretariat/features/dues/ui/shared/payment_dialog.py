@@ -204,6 +204,8 @@ class PaymentDialog(ModalDialog):
         self.record.setEnabled(not self.form.is_blank)
         if self._draft_name and (typed := self.form.read_input()):
             self._context.drafts.save(self._draft_name, typed)
+        else:
+            self._context.drafts.discard(self._draft_name)
 
     def _forget_input(self) -> None:
         self._context.drafts.discard(self._draft_name)
