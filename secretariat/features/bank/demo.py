@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.rows import BankImportResult
 from secretariat.features.bank.service import BankService
+from secretariat.features.ledger.rows import TransactionFilter
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -32,8 +33,17 @@ def import_sample_statement(app: Application) -> BankImportResult:
         for text, due in zip(_TRANSFERS, overdue_by_party.values(), strict=False)
     ]
     lines += ((text, Decimal(amount)) for text, amount in _OTHER_LINES)
-    rows, balance, today = ["Date;Libellé;Montant;Solde"], Decimal(15_000), app.today
+    today = app.today
+    rows = ["Date;Libellé;Montant;Solde"]
+    balance = compute_sample_opening(app, today - timedelta(days=len(lines) - 1))
     for days, (text, amount) in enumerate(lines, 1 - len(lines)):
         balance += amount
         rows.append(f"{today + timedelta(days=days)};{text};{amount:.2f};{balance:.2f}")
     return app.service(BankService).import_file("\n".join(rows).encode(), file_name="exemple.csv")
+
+
+def compute_sample_opening(app: Application, first_on: date) -> Decimal:
+    """Compute the balance from which a fictional statement must start to agree with the main bank account."""
+    account = app.ledger.accounts()[0]
+    recent = app.ledger.transactions(TransactionFilter(account_id=account.id, first_on=first_on))
+    return account.balance - sum(row.share for row in recent if not row.is_cleared)

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QAbstractButton, QApplication
 from secretariat.application import Application
 from secretariat.core.locale_formatting import format_month_year
 from secretariat.core.routes import BankLinesRoute, HomeRoute, MembersImportRoute
-from secretariat.features.bank.demo import import_sample_statement
+from secretariat.features.bank.demo import compute_sample_opening, import_sample_statement
 from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.ui.reconciliation_view import BankView
@@ -45,7 +45,7 @@ def statement(app: Application, folder: Path) -> Path:
     transfers = [payment for payment in app.dues.payments() if payment.method is PaymentMethod.TRANSFER]
     for transfer in transfers[:6]:  # few owe in this small association
         app.dues.cancel_payment(CancelPayment(id=transfer.id, version=transfer.version, reason="Essai"))
-    dues, balance, rows = owing(app), Decimal(15_000), ["Date;Libellé;Montant;Solde"]
+    dues, balance, rows = owing(app), compute_sample_opening(app, app.today), ["Date;Libellé;Montant;Solde"]
     lines = [
         *((f"VIR SEPA RECU {due.name.upper()} {due.reference}", due.balance) for due in dues[:3]),
         (f"VIR INST RECU {dues[3].name.upper()} COTISATION", dues[3].balance),
