@@ -83,7 +83,8 @@ def bank(scene: Scene) -> Subject:
 
 @picture("dons", on="cluster", size=_WIDE)
 def gift(scene: Scene) -> Subject:
-    return scene.go_to(NewGiftRoute())
+    scene.go_to(NewGiftRoute())
+    return scene.dialog
 
 
 @picture("rapport-financier", size=_WIDE)

@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, fields
 from datetime import date, timedelta
-from decimal import Decimal
 from functools import partial
 from types import ModuleType
 from typing import Any
@@ -106,12 +105,12 @@ from secretariat.features.events.commands import CreateEvent, DuplicateEvents, R
 from secretariat.features.events.commands.tickets import (
     ImportParticipants,
     ParticipantFile,
-    RecordTicketPayment,
+    RefundTicket,
     SetTicketTypes,
 )
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.evoting.commands import ImportOnlineVotes
-from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, RecordGift
+from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt
 from secretariat.features.gifts.models import TaxEntitlement
 from secretariat.features.grants.commands import ShareExpenses
 from secretariat.features.grants.service import GrantsService
@@ -125,7 +124,7 @@ from secretariat.features.ledger.commands import (
     SaveTreasurerComment,
 )
 from secretariat.features.ledger.models import Account, Transaction
-from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules import CategoryKey
 from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveDocument
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.decisions.models import MeetingDecision
@@ -216,6 +215,7 @@ from tests.helpers.discovery import (
     list_calls,
     name_pattern,
 )
+from tests.helpers.services import event_tickets
 from tests.helpers.services.grants import book
 from tests.helpers.ui import project_forms, rare_forms
 from tests.helpers.ui.book_driver import show_book
@@ -232,6 +232,7 @@ from tests.helpers.ui.forms import (
     open_press_page,
 )
 from tests.helpers.ui.gift_forms import open_gifts_page
+from tests.helpers.ui.money_received import fill_payment
 from tests.helpers.ui.rare_forms import show_awarded_grant
 from tests.helpers.ui.registration_forms import edit_registration, show_priced_registration
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -1016,7 +1017,6 @@ BLIND = {
     NewContact,
     RecordLobbyingApproach,
     RecordDebtorNote,
-    RecordGift,
     RecordProxy,
     RecordRefund,
     RegisterParticipant,
@@ -1056,7 +1056,7 @@ BLIND = {
     (secretariat.features.committees.ui.shared.mandates_page, EndMandate),
     (secretariat.features.mail.ui.template_list, SetTemplate),
     # Says it under another name.
-    RecordTicketPayment,
+    RefundTicket,
     RecordPayment,
     SaveHalfDay,
     (secretariat.features.meetings.ui.live_meeting.actions, RecordCounts),
@@ -1116,22 +1116,18 @@ def test_every_command_of_the_window_says_what_it_was_typed_over() -> None:
     assert blind == BLIND
 
 
-def test_money_that_a_colleague_noted_meanwhile_is_asked_about(opened: MainWindow) -> None:
+def test_a_place_that_a_colleague_marked_paid_meanwhile_is_asked_about(opened: MainWindow) -> None:
     app, answers = an_application(opened), [False, True]
     opened.context.ask = lambda *_given, **_more: answers.pop(0)
-    actions, detail, row = show_priced_registration(opened)
-    actions.record_payment(detail, row)
-    form, cheque = find_open_form(opened), PaymentMethod.CHEQUE
-    _type(opened, form, {"amount": "20", "method": cheque})
-    app.tickets.record_payment(
-        RecordTicketPayment(registration_id=row.id, amount=Decimal(5), paid_on=app.today, method=cheque)
-    )
-    for more in (5, 25):
-        form.submitted.emit()
+    actions, detail, _row = show_priced_registration(opened)
+    row = next(row for row in detail.registrations if row.left >= 10)
+    actions.record_payment(row)
+    form = fill_payment(opened, "5")
+    event_tickets.pay(app, row, 5)
+    for more in (5, 10):
+        form.submit()
         settle(opened)
-        assert {registration.id: registration.paid for registration in app.events.registrations(row.event_id)}[
-            row.id
-        ] == row.paid + more
+        assert event_tickets.again(app, row).paid == row.paid + more
 
 
 def test_a_draft_stops_once_at_what_somebody_recorded_since(qtbot: QtBot) -> None:

@@ -20,7 +20,6 @@ from secretariat.features.dues.commands import CancelDue, ChangeEnrolment, SetDi
 from secretariat.features.dues.models import Scale
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.commands.tickets import RecordTicketPayment
 from secretariat.features.events.rows import AttendanceListRow
 from secretariat.features.grants.commands import SaveActionBudget
 from secretariat.features.grants.rules import GrantDocumentKind, GrantStepKind
@@ -50,7 +49,7 @@ from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.press.service import PressService
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
-from tests.helpers.services import charters, grants, mail_sample, press, voting_elections
+from tests.helpers.services import charters, event_tickets, grants, mail_sample, press, voting_elections
 from tests.helpers.services.association import image
 from tests.helpers.services.bank_sample import import_bank_lines
 from tests.helpers.services.board_sample import prepare_board
@@ -92,13 +91,10 @@ def test_paying_event(app: Application) -> None:
     for name in ("Anne Roy", "Luc Bon"):
         app.events.register(RegisterParticipant(event_id=event, name=name))
     anne, luc = app.events.registrations(event)
-    paid = RecordTicketPayment(
-        registration_id=anne.id, amount=Decimal(12), paid_on=app.today, method=PaymentMethod.CASH
-    )
-    app.tickets.record_payment(paid)
-    app.tickets.record_payment(replace(paid, registration_id=luc.id))
+    event_tickets.pay(app, anne, 12)
+    event_tickets.pay(app, luc, 12)
     app.events.cancel_registration(anne.id)
-    app.tickets.record_payment(replace(paid, is_refund=True))
+    event_tickets.refund(app, anne, 12)
     app.events.save_attendance(event, [AttendanceListRow(name="Eva Morel", is_present=True)], charges_price=True)
     app.events.cancel_event(event)
     app.events.delete_events([app.events.create_event(draft("Répétition", app.today))])

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
-from decimal import Decimal
 from pathlib import Path
 
 from secretariat.core.errors import UserError
@@ -16,31 +15,6 @@ from secretariat.core.postcode_lookup import check_postcode
 from secretariat.features.gifts.rows import DonorDetails
 from secretariat.features.gifts.rules import BeneficiaryQuality
 from secretariat.features.ledger.rules import PaymentMethod
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RecordGift:
-    """Record money given by a party, by a ``payer`` who is not in the directory, or anonymously."""
-
-    party_id: int | None = None
-    payer: str = ""
-    amount: Decimal
-    paid_on: date
-    method: PaymentMethod
-    account_id: int | None = None
-    cheque_number: str = ""
-    bank: str = ""
-    is_another: bool = False
-
-    def __post_init__(self) -> None:
-        check = FieldValidator(self)
-        check.collapse_all_spaces()
-        check.parse_choice("method", PaymentMethod)
-        if self.party_id is not None and self.payer:
-            check.add_error("payer", N_("Choose a member or type another name, not both."))
-        if self.amount <= 0:
-            check.add_error("amount", N_("Enter the amount received."))
-        check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -33,7 +33,6 @@ from secretariat.features.gifts import queries
 from secretariat.features.gifts.commands import (
     CancelTaxReceipt,
     IssueTaxReceipt,
-    RecordGift,
     SaveEntitlement,
 )
 from secretariat.features.gifts.commit_hooks import UNDO_RECEIPTS
@@ -57,12 +56,9 @@ from secretariat.features.gifts.rules import (
 )
 from secretariat.features.gifts.summaries import iter_todo_items
 from secretariat.features.gifts.templates import TAX_RECEIPT
-from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.models import Transaction
-from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import is_of_payments
-from secretariat.features.ledger.rules import ZERO, CategoryKey
-from secretariat.features.ledger.service import UNDO_PAYMENT, record_transaction
+from secretariat.features.ledger.rules import ZERO
 from secretariat.features.mail.queries import load_messages_by_document
 from secretariat.features.mail.rows import Addressee, build_addressee, build_guest_recipient, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
@@ -92,16 +88,6 @@ class GiftsService(LetterServiceBase):
         with self._store.read() as unit:
             is_own = is_of_payments(select(Transaction.id).where(Transaction.party_id == party_id).correlate(None))
             return list(reversed(list(queries.load_gifts(unit.session, is_own).values())))
-
-    def record_gift(self, command: RecordGift) -> int:
-        """Record a gift in the book and return its transaction's id. Raises ``ValidationError``."""
-        with self._store.write("") as unit:
-            split = SplitDraft(command.amount, category_id=load_category_id(unit.session, CategoryKey.GIFTS))
-            transaction = record_transaction(unit, copy_fields(SaveTransaction, command, splits=(split,)))
-            unit.label(N_("Gift of {amount} recorded"), amount=format_money(split.amount, load_currency(unit.session)))
-            if transaction.number:
-                unit.set_undo_handler(UNDO_PAYMENT, id=transaction.id)
-            return transaction.id
 
     def save_entitlement(self, command: SaveEntitlement) -> None:
         """Switch tax receipts on or off, and set what the next ones say. Raises ``TaxReceiptError`` outside France."""

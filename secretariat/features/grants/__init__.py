@@ -6,7 +6,7 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "committees", "ledger", "meetings", "members", "reports", "tasks"),
+    depends_on=("association", "committees", "dues", "ledger", "meetings", "members", "reports", "tasks"),
     permission=Permission.MONEY,
     is_optional=True,
     title=N_("Grants"),

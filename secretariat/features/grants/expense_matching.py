@@ -96,7 +96,9 @@ class ExpenseMatcher:
         split = SplitDraft(-(line.paid or ZERO), category_id=self.get_category_id(line))
         if matches and earlier and line.paid and line.paid != matches[0].paid:
             self._check_not_in_book(line)
-            check_changeable(earlier, is_shared=len(matches[0].parts) > 1 or earlier.amount != -matches[0].paid)
+            check_changeable(
+                self._unit, earlier, is_shared=len(matches[0].parts) > 1 or earlier.amount != -matches[0].paid
+            )
             old, new = (format_money(amount, currency) for amount in (matches[0].paid, line.paid))
             self.replaced.append(_("{label} (paid: {old} → {new})", label=matches[0].label, old=old, new=new))
             earlier.amount = split.amount

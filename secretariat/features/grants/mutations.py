@@ -27,7 +27,7 @@ from secretariat.features.ledger.models import GrantReceivable, ReceivableAdjust
 from secretariat.features.ledger.mutations import add_receivable, replace_splits
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.rules import AdjustmentKind, CategoryKey
+from secretariat.features.ledger.rules import AdjustmentKind, CategoryKey, PaymentMethod
 from secretariat.features.ledger.service import record_transaction
 from secretariat.features.tasks.models import Task
 from secretariat.features.tasks.rules import TaskTerm
@@ -221,13 +221,15 @@ def record_payment(
         check_not_duplicate_payment(unit, share, [receivables[0].id], is_another=is_another)
     account_id = existing.account_id and (account_id or existing.account_id)
     if (amount, on, account_id) != (sum(split.amount for split in replaced), existing.booked_on, existing.account_id):
-        check_changeable(existing, is_shared=is_shared)
+        check_changeable(unit, existing, is_shared=is_shared)
         existing.amount, existing.paid_on, existing.booked_on, existing.account_id = amount, on, on, account_id
     replace_splits(unit, existing, drafts)
     return existing.id
 
 
-def check_changeable(transaction: Transaction, *, is_shared: bool) -> None:
+def check_changeable(unit: WriteUnit, transaction: Transaction, *, is_shared: bool) -> None:
     """Raise ``UserError`` unless a transaction is simple enough to be changed from a grant."""
-    if is_shared or transaction.is_cleared or transaction.number or transaction.payment_id:
+    is_followed = unit.session.scalar(select(Transaction.id).filter_by(payment_id=transaction.id).limit(1))
+    is_cheque = transaction.number and transaction.method is PaymentMethod.CHEQUE
+    if is_shared or is_followed or is_cheque or transaction.is_cleared or transaction.payment_id:
         raise UserError(N_("This transaction is cleared, numbered or split. Edit it in “Accounts”, “Transactions”."))

@@ -86,6 +86,7 @@ from secretariat.features.grants.rules import (
 from secretariat.features.grants.text import draft_grant_narrative
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.mutations import delete_transaction
+from secretariat.features.ledger.service import withdraw_transaction
 from secretariat.features.members.queries import count_active_members
 from secretariat.features.reports.service import render_frozen_report
 
@@ -706,7 +707,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                 unit.save(GrantStep, command.id, command)
                 return
             if on is not None:
-                given_up = _choose_given_up(unit, row, command, existing, left - amount)
+                given_up = _choose_given_up(unit, row, command.kind, existing, left - amount)
                 give_up(unit, row, min(row.given_up, given_up), on)
                 transaction_id = record_payment(
                     unit, row, command.transaction_id, command.account_id, amount, on, is_another=command.is_another
@@ -718,6 +719,22 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             if on is None or command.id or command.due_on or command.kind is GrantStepKind.BALANCE:
                 unit.save(GrantStep, command.id, command, done_on=None, last_transaction_id=last_id)
 
+    def complete_instalment(self, subsidy_id: int, step: GrantStepRow, payment_id: int) -> None:
+        """Take a payment that was just recorded as the awaited ``step``, even if its amount is not the planned one.
+
+        A short balance gives up the rest, as in :meth:`save_instalment`.
+        """
+        with self._store.write("") as unit:
+            row = self._load_row(unit, subsidy_id)
+            received = _find_instalment(row, None, payment_id)
+            if received.done_on is None or not row.awaited:
+                return
+            unit.label(N_("“{title}”: expected amount changed"), title=row.title)
+            if step.kind is GrantStepKind.BALANCE:
+                give_up(unit, row, _choose_given_up(unit, row, step.kind, received, row.awaited), received.done_on)
+            elif step.id is not None and received.id is None:
+                unit.get(GrantStep, step.id).amount = received.amount
+
     def remove_instalment(self, subsidy_id: int, step: GrantStepRow) -> None:
         """Delete a planned payment, or a received one with its transaction. Raises ``UserError``."""
         with self._store.write("") as unit:
@@ -727,8 +744,11 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                 unit.delete(unit.get(GrantStep, step.id))
             if step.transaction_id is not None:
                 transaction = unit.get(Transaction, step.transaction_id)
-                check_changeable(transaction, is_shared=transaction.amount != step.amount)
-                delete_transaction(unit, transaction)
+                check_changeable(unit, transaction, is_shared=transaction.amount != step.amount)
+                if transaction.number:
+                    withdraw_transaction(unit, {"id": transaction.id})
+                else:
+                    delete_transaction(unit, transaction)
                 if step.kind is GrantStepKind.BALANCE:
                     give_up(unit, row, ZERO, transaction.paid_on)
 
@@ -769,10 +789,10 @@ def _check_instalment(
 
 
 def _choose_given_up(
-    unit: WriteUnit, row: GrantRow, command: SaveGrantInstalment, existing: GrantStepRow, rest: Decimal
+    unit: WriteUnit, row: GrantRow, kind: GrantStepKind, existing: GrantStepRow, rest: Decimal
 ) -> Decimal:
     """Return how much of ``rest``, which a payment leaves unpaid, is no longer awaited, and tell the user."""
-    if command.kind is not GrantStepKind.BALANCE:
+    if kind is not GrantStepKind.BALANCE:
         return ZERO if existing.kind is GrantStepKind.BALANCE else min(row.given_up, rest)
     advances = [advance for advance in row.advances if advance is not existing]
     is_final = bool(advances) and all(advance.done_on for advance in advances)

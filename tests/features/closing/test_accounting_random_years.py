@@ -24,7 +24,6 @@ from secretariat.features.closing.rows import AccountingDocumentKind
 from secretariat.features.closing.rules import PeriodLockedError
 from secretariat.features.dues import commands
 from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.commands.tickets import RecordTicketPayment
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrant, SaveGrantInstalment
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
@@ -46,6 +45,7 @@ from secretariat.features.ledger.rules import (
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services import accounting_sample as sample
+from tests.helpers.services import event_tickets
 from tests.helpers.services.accounting_sample import NEXT_YEAR, YEAR, pay, set_clock_date
 from tests.helpers.services.dues_sample import JANUARY, build_dues_call, prepare_with_dues
 from tests.helpers.services.events import draft
@@ -353,8 +353,7 @@ class Treasurer:
             self.app.events.cancel_registration(registration.id)
             self.notes.billed.append((self.app.today, -row.amount))
             return
-        command = RecordTicketPayment(registration_id=registration.id, amount=row.balance, paid_on=day, method=CASH)
-        self.app.tickets.record_payment(command)
+        event_tickets.pay(self.app, registration, row.balance, paid_on=day, is_another=True)
         self._note(("ticket", row.id), day, self.cash, row.balance)
 
     def do_win_grant(self) -> None:

@@ -27,7 +27,7 @@ from secretariat.features.events.service.ticket_edits_and_payments import NoOver
 from secretariat.features.ledger.queries.entries import load_entries
 from secretariat.features.ledger.rules import AccountingBasis
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
-from tests.helpers.services.event_tickets import again, listed, pay
+from tests.helpers.services.event_tickets import again, listed, pay, refund
 from tests.helpers.services.tickets_sample import (
     HELLOASSO,
     TWELVE_TICKETS,
@@ -118,9 +118,9 @@ def test_what_is_paid_given_back_and_kept_leaves_dues_alone(app: Application) ->
     assert app.events.check_in(row.id).left == 40
     app.events.cancel_registration(row.id)
     assert again(app, row).left == -50
-    assert refused(lambda: pay(app, row, 60, is_refund=True)) == refused(lambda: pay(app, row, 0)) == ["amount"]
+    assert refused(lambda: refund(app, row, 60)) == refused(lambda: pay(app, row, 0)) == ["amount"]
     assert refused(lambda: pay(app, row, 5, paid_on=date(2027, 6, 2))) == ["paid_on"]
-    back = pay(app, row, 30, is_refund=True)
+    back = refund(app, row, 30)
     assert_undoable(app, lambda: app.tickets.keep_overpaid(row.id))
     assert (back.left, again(app, row).left, again(app, row).paid) == (-20, 0, 20)
     with pytest.raises(NoOverpaymentError):
@@ -204,15 +204,15 @@ def test_money_that_looks_noted_is_noted_once_it_is_said_to_be_another(app: Appl
     pay(app, row, 40)
     with pytest.raises(DuplicatePaymentError, match="01/06/2027"):
         pay(app, row, 40, "cheque")
-    with pytest.raises(DuplicatePaymentError, match="40"):
-        pay(app, row, 90, paid=row.paid)
     assert pay(app, row, 40, paid_on=date(2027, 5, 2)).left == 10
     with pytest.raises(DuplicatePaymentError):
         pay(app, row, 40, paid_on=date(2027, 5, 3))
-    assert pay(app, row, 40, is_another=True).left == -30
-    pay(app, row, 30, is_refund=True)
+    assert pay(app, row, 40, is_another=True).left == 0
+    with pytest.raises(DuplicatePaymentError, match="90"):
+        refund(app, row, 30, paid=row.paid)
+    refund(app, row, 30)
     with pytest.raises(DuplicatePaymentError):
-        pay(app, row, 30, is_refund=True, paid_on=date(2027, 5, 3))
+        refund(app, row, 30, paid_on=date(2027, 5, 3))
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)

@@ -21,7 +21,7 @@ from secretariat.features.ledger.queries.accounts import load_default_account_id
 from secretariat.features.ledger.queries.entries import load_entries
 from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow, TransactionFilter
 from secretariat.features.ledger.rules import AccountingBasis, AccountKind, CategoryKey, ReceivableKind
-from tests.helpers.services.event_tickets import TODAY, again, listed, pay
+from tests.helpers.services.event_tickets import TODAY, again, listed, pay, refund
 from tests.helpers.services.tickets_sample import HELLOASSO, TWELVE_TICKETS, build_list_import, prepare_workshop
 from tests.helpers.tables import assert_undoable
 
@@ -114,7 +114,7 @@ def test_money_for_a_place_is_a_numbered_payment_in_the_account_of_its_method(ap
     assert load_balances(app) == {AccountKind.CASH: 30, AccountKind.CHEQUES: 60}
     app.undo()
     assert (again(app, row).left, load_balances(app)) == (60, {AccountKind.CASH: 30})
-    pay(app, row, 10, "cash", is_refund=True)
+    refund(app, row, 10, "cash")
     assert (again(app, row).left, load_balances(app)) == (70, {AccountKind.CASH: 20})
 
 
@@ -123,7 +123,7 @@ def test_a_kept_overpayment_is_not_owed_once_refunded_or_registered_again(app: A
     pay(app, row, 50)
     app.events.cancel_registration(row.id)
     app.tickets.keep_overpaid(row.id)
-    assert pay(app, row, 20, is_refund=True).left == 0
+    assert refund(app, row, 20).left == 0
     app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
     assert again(app, row).left == 60
 

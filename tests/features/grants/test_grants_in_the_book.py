@@ -12,6 +12,7 @@ from secretariat.application import Application
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
 from secretariat.core.registry import list_optional_features
 from secretariat.features.association.models import Association, PeriodLock
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.grants.commands import RecordGrantAgreement, RecordGrantDecision, ShareExpenses
 from secretariat.features.grants.rules import AidType, GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
@@ -170,3 +171,17 @@ def test_a_new_amount_for_a_locked_decision_says_its_date(app: Application) -> N
         RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(9))
     )
     assert ["01/06/2027" in notice for notice in notices] == [True]
+
+
+def test_payments_from_the_payment_form_complete_the_awaited_steps(app: Application) -> None:
+    service = app.service(GrantsService)
+    pay(app, id_ := granted(app, 5000), 3000, done_on=None, due_on=PAID_ON)
+    (debt,) = app.ledger.receivables(ReceivableFilter(grant_id=id_))
+    for kind, amount in ((GrantStepKind.ADVANCE, Decimal(2900)), (GrantStepKind.BALANCE, Decimal(2000))):
+        step = row(app, id_).step(kind)
+        command = RecordPayment(payer=debt.name, paid_on=PAID_ON, amount=amount, allocation={debt.id: amount})
+        service.complete_instalment(id_, step, app.dues.record_payment(command))
+    grant = row(app, id_)
+    assert ([step.amount for step in grant.instalments], grant.given_up, grant.awaited) == ([2900, 2000], 100, 0)
+    service.remove_instalment(id_, grant.step(GrantStepKind.BALANCE))
+    assert row(app, id_).awaited == 2100

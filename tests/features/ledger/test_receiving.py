@@ -10,8 +10,6 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.gifts.commands import RecordGift
-from secretariat.features.gifts.service import GiftsService
 from secretariat.features.ledger.commands import SaveAccount, SaveTransaction, SplitDraft
 from secretariat.features.ledger.rules import AccountKind, CategoryKey, PaymentMethod
 
@@ -30,7 +28,7 @@ def pay_in_bulk(app: Application, **values: Any) -> None:
 
 
 def give(app: Application, **values: Any) -> None:
-    app.service(GiftsService).record_gift(RecordGift(amount=AMOUNT, **USUAL | values))
+    pay(app, rest_category=CategoryKey.GIFTS, **values)
 
 
 def sell(app: Application, **values: Any) -> None:

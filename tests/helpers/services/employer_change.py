@@ -13,12 +13,11 @@ from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
-from secretariat.features.events.commands.tickets import RecordTicketPayment
-from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.members.rules import ContactRoleKind
 from secretariat.features.merge.commands import ChangeFirm
 from secretariat.features.tasks.models import Task
+from tests.helpers.services.event_tickets import pay
 from tests.helpers.services.meetings_sample import build_assembly, prepare
 from tests.helpers.setup_cache import cached_setup
 
@@ -72,12 +71,10 @@ def marc(app: Application) -> Marc:
     events = []
     for title, day in (("Avant", date(2027, 6, 3)), ("Formation", date(2027, 6, 24)), ("Visite", date(2027, 7, 1))):
         hours = {"starts_on": day, "starts": time(9), "ends_on": day, "ends": time(12)}
-        events.append(app.events.create_event(CreateEvent(title=title, **hours)))
+        price = Decimal(45 if len(events) == 1 else 0)
+        events.append(app.events.create_event(CreateEvent(title=title, member_price=price, guest_price=price, **hours)))
         app.events.register(RegisterParticipant(event_id=events[-1], person_id=person, organisation_id=firm))
-    paid = app.events.detail(events[1]).registrations[0].id
-    app.tickets.record_payment(
-        RecordTicketPayment(registration_id=paid, amount=Decimal(45), paid_on=since, method=PaymentMethod.CARD)
-    )
+    pay(app, app.events.detail(events[1]).registrations[0], 45, "card", paid_on=since)
     return Marc(contact, person, alternate, sample.members, sample.meeting_id, board, tuple(events))
 
 

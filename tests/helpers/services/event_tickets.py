@@ -7,8 +7,10 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.features.events.commands.tickets import ImportParticipants, RecordTicketPayment
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.events.commands.tickets import ImportParticipants, RefundTicket
 from secretariat.features.events.rows import RegistrationRow
+from secretariat.features.ledger.rows import ReceivableFilter
 from secretariat.features.ledger.rules import PaymentMethod
 from tests.helpers.services.tickets_sample import (
     prepare_workshop,
@@ -27,7 +29,25 @@ def again(app: Application, row: RegistrationRow) -> RegistrationRow:
     return next(registration for registration in app.events.registrations(row.event_id) if registration.id == row.id)
 
 
-def pay(app: Application, row: RegistrationRow, amount: int, method: str = "cash", **more: Any) -> RegistrationRow:
-    values = {"paid_on": TODAY, "method": PaymentMethod(method)} | more
-    app.tickets.record_payment(RecordTicketPayment(registration_id=row.id, amount=Decimal(amount), **values))
+def pay(
+    app: Application, row: RegistrationRow, amount: int | Decimal, method: str = "cash", **more: Any
+) -> RegistrationRow:
+    """Pay a place as the payment form does; an excess is kept as credit."""
+    (debt,) = app.ledger.receivables(ReceivableFilter(ids=(row.receivable_id or 0,), is_open=False))
+    values = {"paid_on": app.today, "method": PaymentMethod(method)} | more
+    command = RecordPayment(
+        party_id=debt.party_id,
+        payer="" if debt.party_id else debt.name,
+        amount=Decimal(amount),
+        allocation={debt.id: min(Decimal(amount), debt.balance)} if debt.balance else {},
+        keep_credit=True,
+        **values,
+    )
+    app.dues.record_payment(command)
+    return again(app, row)
+
+
+def refund(app: Application, row: RegistrationRow, amount: int, method: str = "cash", **more: Any) -> RegistrationRow:
+    values = {"paid_on": app.today, "method": PaymentMethod(method)} | more
+    app.tickets.refund(RefundTicket(registration_id=row.id, amount=Decimal(amount), **values))
     return again(app, row)

@@ -9,10 +9,11 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.association.models import Association
-from secretariat.features.gifts.commands import IssueTaxReceipt, RecordGift, SaveEntitlement
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.gifts.commands import IssueTaxReceipt, SaveEntitlement
 from secretariat.features.gifts.rules import BeneficiaryQuality
 from secretariat.features.gifts.service import GiftsService
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
 
 DONOR = "Ombeline Dratzkow"
 ADDRESS: dict[str, Any] = {"street": "4, rue des Lilas", "postcode": "79000", "city": "Niort"}
@@ -40,7 +41,8 @@ def confirm_entitlement(app: Application, signature: Path | None = None) -> None
 def give(app: Application, amount: str, on: date | None = None, **values: Any) -> int:
     """Record a gift, by default a cheque from ``DONOR``; return its transaction's id."""
     values = {"method": PaymentMethod.CHEQUE, "payer": "" if "party_id" in values else DONOR} | values
-    return app.service(GiftsService).record_gift(RecordGift(amount=Decimal(amount), paid_on=on or app.today, **values))
+    values |= {"allocation": {}, "rest_category": CategoryKey.GIFTS}
+    return app.dues.record_payment(RecordPayment(amount=Decimal(amount), paid_on=on or app.today, **values))
 
 
 def issue(app: Application, transaction_id: int, on: date | None = None, **values: Any) -> int:

@@ -50,7 +50,6 @@ from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.events.ui.editor import EventForm, open_duplicate_dialog
 from secretariat.features.events.ui.half_day_attendance_dialog import open_half_day_form
 from secretariat.features.events.ui.registration_and_ticket_forms import (
-    open_ticket_payment_form,
     open_ticket_types_form,
 )
 from secretariat.features.grants.ui.forms import (
@@ -511,7 +510,6 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
             secretariat.features.events.ui.registration_and_ticket_forms._RegistrationForm,
             registration_forms.open_registration_correction,
         ),
-        (open_ticket_payment_form, registration_forms.open_ticket_payment),
         (open_ticket_types_form, registration_forms.open_ticket_options),
     ],
     "meetings": [

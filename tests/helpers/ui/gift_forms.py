@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from secretariat.features.gifts.routes import GiftsRoute, NewGiftRoute
+from secretariat.features.gifts.routes import GiftsRoute
 from secretariat.features.gifts.service import GiftsService
 from secretariat.features.gifts.ui import forms
 from secretariat.features.gifts.ui.page import GiftsPage
@@ -43,7 +43,6 @@ def _change_entitlement(window: MainWindow) -> None:
 
 
 GIFT_OPENERS = [
-    (forms.build_gift_form, lambda window: window.go_to(NewGiftRoute())),
     (forms.build_entitlement_form, _change_entitlement),
     (forms.build_tax_receipt_form, lambda window: _run_action(window, "Établir le reçu…")),
     (forms.build_yearly_receipts_form, lambda window: open_gifts_page(window).issue_yearly_receipts()),

@@ -32,8 +32,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
 from secretariat.features.dues.ui.enrolment_forms import open_enrolment_dialog
 from secretariat.features.dues.ui.shared.discount_dialog import open_discount_dialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
-from secretariat.features.events.commands.tickets import RecordTicketPayment
-from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_payment_form
+from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_refund_form
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
 from secretariat.features.grants.rules import GrantStepKind
 from secretariat.features.grants.service import GrantsService
@@ -65,6 +64,7 @@ from secretariat.features.projects.ui.workflow_display import ProjectPageAction
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
+from tests.helpers.services import event_tickets
 from tests.helpers.ui import registration_forms
 from tests.helpers.ui.forms import (
     FormBuilder,
@@ -155,11 +155,10 @@ def _make_credit_opener(button: str) -> WindowAction:
 
 def _open_refund(window: MainWindow) -> None:
     app, row = window.context.opened, registration_forms.show_priced_registration(window)[2]
-    app.tickets.record_payment(
-        RecordTicketPayment(registration_id=row.id, amount=Decimal(500), paid_on=app.today, method=PaymentMethod.CASH)
-    )
+    if row.left > 0:
+        event_tickets.pay(app, row, row.left)
     actions, detail, row = registration_forms.show_priced_registration(window)
-    actions.record_payment(detail, row, is_refund=True)
+    actions.refund(detail, row)
 
 
 def _make_member_opener(opener: Callable[..., object], is_fit: Callable[[Any], bool]) -> WindowAction:
@@ -248,6 +247,11 @@ def show_awarded_grant(window: MainWindow) -> Any:
     return grants(window, row.id)
 
 
+def _plan_grant_balance(window: MainWindow) -> None:
+    view = show_awarded_grant(window)
+    view._open_instalment(view.row.step(GrantStepKind.BALANCE))
+
+
 def make_grant_step_opener(kind: str) -> WindowAction:
     return lambda window: show_awarded_grant(window).open_step(kind)
 
@@ -275,7 +279,7 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (open_account_numbers_dialog, _with_values(open_account_numbers, **{"411000": "411100"})),
         (open_grant_step_form, make_grant_step_opener("decision")),
         (open_grant_step_form, make_grant_step_opener("convention")),
-        (open_grant_instalment_form, make_grant_step_opener("balance")),
+        (open_grant_instalment_form, _plan_grant_balance),
         (open_grant_narrative_form, open_grant_story),
         (build_credit_note_form, _make_due_opener("Annuler la facture", is_invoiced=True)),
     ],
@@ -284,7 +288,7 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (open_state_change_dialog, _make_member_opener(open_state_change_dialog, lambda row: row.state == "active")),
         (open_readmission_dialog, _make_member_opener(open_readmission_dialog, lambda row: row.has_left)),
         (open_become_contact_dialog, _open_new_contact),
-        (open_ticket_payment_form, _with_values(_open_refund, amount=Decimal(10))),
+        (open_ticket_refund_form, _with_values(_open_refund, amount=Decimal(10))),
         (OutcomeEditor, _open_outcome),
         (build_bulk_signature_form, _open_signatures),
         (

@@ -44,11 +44,6 @@ def open_registration_correction(window: MainWindow) -> None:
     _fill_if_empty(window, "note", "Arrive tard")
 
 
-def open_ticket_payment(window: MainWindow) -> None:
-    actions, detail, row = show_priced_registration(window)
-    actions.record_payment(detail, row)
-
-
 def open_ticket_options(window: MainWindow) -> None:
     actions, detail, _row = show_priced_registration(window)
     actions.edit_ticket_types(detail)

@@ -114,9 +114,7 @@ class ReceivablesList(BookList[ReceivableRow]):
         actions: list[MenuItem] = []
         if row.balance:
             kind = CategoryKind.INCOME if row.balance > 0 else CategoryKind.EXPENSE
-            actions.append(
-                (_("Record the payment…"), partial(self.host.start_transaction, kind, row), Permission.MONEY)
-            )
+            actions.append((_("Record a payment…"), partial(self.host.start_transaction, kind, row), Permission.MONEY))
         if row.kind is ReceivableKind.OTHER:
             actions.append(self.get_edit_action(row))
         elif row.kind is ReceivableKind.DUE and row.party_id is not None:

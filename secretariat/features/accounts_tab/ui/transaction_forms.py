@@ -190,7 +190,7 @@ def ask_new_category(page: Page, kind: CategoryKind, then: Callable[[int, str], 
 
 
 class TransactionForm(BookForm):
-    """Enter or correct an income or an expense.
+    """Enter or correct an expense, or correct an income.
 
     The amount first settles the chosen receivable, then the further categories; the first category takes the rest.
     Splits that the form cannot show, such as a second receivable, are kept as they are.

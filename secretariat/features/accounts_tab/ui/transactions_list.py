@@ -25,6 +25,7 @@ from secretariat.features.accounts_tab.ui.transaction_forms import (
     TransferForm,
 )
 from secretariat.features.dues.routes import BouncedPaymentRoute, PaymentRoute, SendReceiptsRoute
+from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.ledger.commands import SaveTransaction
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow, TransactionFilter, TransactionRow
@@ -409,12 +410,32 @@ class TransactionsList(BookList[BookLine]):
             defaults = replace(setting.defaults, account_id=account_id)
             self.show_form(replace(setting, defaults=defaults), CategoryKind.EXPENSE)
 
+    def record_income(self) -> None:
+        """Open the payment form for other income, with the values of the list's filter."""
+        open_payment_form(
+            self,
+            self.context,
+            is_income=True,
+            party_id=self.filter.party_id,
+            category=self.filter.category_id,
+            event_id=self.filter.event_id,
+            account_id=self.filter.account_id,
+            paid_on=self.last_date,
+            then=self._show_new,
+        )
+
     def _show_saved(self, saved: tuple[int, SaveTransaction]) -> None:
         transaction_id, command = saved
-        if command.id is None:  # the next one is probably on the same statement
-            self.last_date = command.paid_on
-        if not (self.filter.first_on or date.min) <= command.paid_on <= (self.filter.last_on or date.max):
-            self.narrow(**self.get_year(command.paid_on)._asdict())
+        show = self._show_new if command.id is None else self._show_transaction
+        show(transaction_id, command.paid_on)
+
+    def _show_new(self, transaction_id: int, paid_on: date) -> None:
+        self.last_date = paid_on  # the next one is probably on the same statement
+        self._show_transaction(transaction_id, paid_on)
+
+    def _show_transaction(self, transaction_id: int, paid_on: date) -> None:
+        if not (self.filter.first_on or date.min) <= paid_on <= (self.filter.last_on or date.max):
+            self.narrow(**self.get_year(paid_on)._asdict())
         if self.isVisible():
             self.live.call_when_loaded(lambda: self.list.table.select_id(transaction_id))
 

@@ -34,9 +34,10 @@ from secretariat.features.accounts_tab.ui.receivables_list import ReceivablesLis
 from secretariat.features.accounts_tab.ui.transaction_forms import FormSetting
 from secretariat.features.accounts_tab.ui.transactions_list import TransactionsList
 from secretariat.features.dues.routes import NewDepositSlipRoute
+from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.ledger.routes import NewTransactionRoute, TransactionsRoute
 from secretariat.features.ledger.rows import AccountRow, ReceivableFilter, ReceivableRow, TransactionFilter
-from secretariat.features.ledger.rules import AccountKind, CategoryKind
+from secretariat.features.ledger.rules import AccountKind, CategoryKind, ReceivableKind
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -245,7 +246,13 @@ class TransactionsPage(Page):
         beside = self.receivables if settled else None
         if beside is None:
             self.choice.choose("transactions")
-        self.prepare_form(lambda setting: self.transactions.show_form(setting, kind, None, settled, beside))
+        # VAT that the State gives back is no debt that somebody pays, only a movement of the book.
+        if kind is not CategoryKind.INCOME or (settled is not None and settled.kind is ReceivableKind.VAT):
+            self.prepare_form(lambda setting: self.transactions.show_form(setting, kind, None, settled, beside))
+        elif settled is not None:
+            open_payment_form(self, self.context, receivable_id=settled.id)
+        else:
+            self.transactions.record_income()
 
     @needs(Permission.MONEY)
     def ask_opening_balances(self) -> None:

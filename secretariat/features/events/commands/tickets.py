@@ -96,8 +96,8 @@ class EditRegistration:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class RecordTicketPayment:
-    """Record a payment for a registration, or a refund if ``is_refund``.
+class RefundTicket:
+    """Record that money paid for a registration was given back.
 
     ``paid`` is the total received as last displayed. A probable duplicate is rejected unless ``is_another`` is set.
     Raises ``ValidationError`` by field name.
@@ -107,9 +107,6 @@ class RecordTicketPayment:
     amount: Decimal
     paid_on: date
     method: PaymentMethod
-    cheque_number: str = ""
-    bank: str = ""
-    is_refund: bool = False
     paid: Decimal | None = None
     is_another: bool = False
 

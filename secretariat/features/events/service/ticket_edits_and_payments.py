@@ -15,11 +15,11 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.models import Association
-from secretariat.features.dues.service.payments import PAYMENTS_COUNTER, check_payment_editable
+from secretariat.features.dues.service.payments import check_payment_editable
 from secretariat.features.events import queries
 from secretariat.features.events.commands.tickets import (
     EditRegistration,
-    RecordTicketPayment,
+    RefundTicket,
     RenameReason,
     SetTicketTypes,
 )
@@ -37,7 +37,6 @@ from secretariat.features.events.rules.participant_import.person_matching import
     ParticipantCandidateKind,
     match_participants,
 )
-from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.events.service.participant_import import ParticipantImportActions
 from secretariat.features.events.service.registration_and_check_in import (
     AlreadyRegisteredError,
@@ -54,7 +53,7 @@ from secretariat.features.ledger.mutations import (
     reverse_payment,
 )
 from secretariat.features.ledger.queries.accounts import load_account_id_for
-from secretariat.features.ledger.receiving import get_online_account_id, receive_money
+from secretariat.features.ledger.receiving import get_online_account_id
 from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations.edit_member import record_rename, update_party_names
@@ -96,11 +95,10 @@ class TicketsService(ParticipantImportActions):
             else:
                 row.price = _validate_amount(unit, "price", command.price)
 
-    def record_payment(self, command: RecordTicketPayment) -> None:
-        """Record a numbered payment for a registration, or a refund. A cheque then awaits a deposit slip.
+    def refund(self, command: RefundTicket) -> None:
+        """Record a refund for a registration.
 
-        Raises ``ValidationError`` for a future date or a refund above the amount paid, and a ``UserError`` for a likely
-        duplicate.
+        Raises ``ValidationError`` for a future date or more than was paid, and a ``UserError`` for a likely duplicate.
         """
         with self._store.write("") as unit:
             row, amount = (
@@ -112,39 +110,26 @@ class TicketsService(ParticipantImportActions):
                 raise ValidationError(
                     {"paid_on": UserError(N_("This date is in the future. Record the payment once it has been made."))}
                 )
-            if command.is_refund and amount > row.paid:
+            if amount > row.paid:
                 message = N_("The refund cannot exceed the amount paid ({amount}).")
                 raise ValidationError({"amount": UserError(message, amount=format_money(row.paid, code))})
-            signed = -amount if command.is_refund else amount
             if not command.is_another:
-                _check_not_duplicate(row, signed, command, code)
-            message = (
-                N_("Refund of {amount} to {name} recorded")
-                if command.is_refund
-                else N_("{amount} received from {name}")
+                _check_not_refunded_yet(row, command, code)
+            unit.label(N_("Refund of {amount} to {name} recorded"), amount=format_money(amount, code), name=row.name)
+            debt = unit.get(TicketReceivable, row.receivable_id or 0)
+            account_id = load_account_id_for(unit.session, command.method)
+            if command.method is PaymentMethod.CARD and any(payment.is_online for payment in row.payments):
+                account_id = get_online_account_id(unit, "")
+            refund = Transaction(
+                account_id=account_id,
+                paid_on=command.paid_on,
+                amount=-amount,
+                method=command.method,
+                description=debt.description,
+                party_id=debt.party_id,
+                payer=debt.counterparty,
             )
-            unit.label(message, amount=format_money(amount, code), name=row.name)
-            ledger, registration = TicketLedger(unit), unit.get(Registration, row.id)
-            ledger.create_receivables([registration])
-            debt = unit.get(TicketReceivable, registration.receivable_id or 0)
-            values = {
-                "account_id": load_account_id_for(unit.session, command.method),
-                "paid_on": command.paid_on,
-                "amount": signed,
-                "method": command.method,
-                "cheque_number": command.cheque_number,
-                "description": debt.description,
-                "party_id": debt.party_id,
-                "payer": debt.counterparty,
-            }
-            if command.is_refund:
-                if command.method is PaymentMethod.CARD and any(payment.is_online for payment in row.payments):
-                    values["account_id"] = get_online_account_id(unit, "")
-                add_transaction(unit, Transaction(**values), [SplitDraft(signed, debt.id)])
-                return
-            payment = Payment(bank=command.bank, **values)
-            receive_money(unit, payment, [SplitDraft(signed, debt.id)], is_another=command.is_another)
-            unit.set_undo_handler(PAYMENTS_COUNTER, first_id=payment.id, last_id=payment.id)
+            add_transaction(unit, refund, [SplitDraft(-amount, debt.id)])
 
     def delete_payment(self, payment_id: int) -> None:
         """Cancel a ticket payment recorded by mistake, which keeps its number, or delete a refund.
@@ -211,17 +196,17 @@ def _lock_registration(unit: WriteUnit, registration_id: int) -> RegistrationRow
     return next(row for row in queries.load_registration_rows(unit.session, event.id) if row.id == registration_id)
 
 
-def _check_not_duplicate(row: RegistrationRow, amount: Decimal, command: RecordTicketPayment, code: str) -> None:
+def _check_not_refunded_yet(row: RegistrationRow, command: RefundTicket, code: str) -> None:
     """Reject a repeated refund that has the same date or exceeds the balance.
 
     Also reject any amount if the total paid is no longer the one displayed.
     """
-    is_beyond = not min(ZERO, row.left) <= amount <= max(ZERO, row.left)
+    is_beyond = command.amount > -row.left
     for payment in row.payments:
-        if command.is_refund and payment.amount == amount and (payment.on == command.paid_on or is_beyond):
+        if payment.amount == -command.amount and (payment.on == command.paid_on or is_beyond):
             raise DuplicatePaymentError(
                 N_("A refund of {amount} to {name} is already recorded on {date}."),
-                amount=format_money(abs(amount), code),
+                amount=format_money(command.amount, code),
                 name=row.name,
                 date=format_short_date(payment.on),
             )

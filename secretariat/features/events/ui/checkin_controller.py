@@ -145,9 +145,9 @@ class EventCheckInController(QObject):
     @needs(Permission.MONEY)
     def _open_payment_form(self, registration_id: int) -> None:
         for row in self.detail.registrations if self.detail is not None else ():
-            if row.id == registration_id and self.detail is not None:
+            if row.id == registration_id:
                 self._result.hide()
-                self._participant_actions.record_payment(self.detail, row)
+                self._participant_actions.record_payment(row)
 
     def _finish_with_message(self, message: checkin_messages.CheckInMessage) -> None:
         self.show_message(message)

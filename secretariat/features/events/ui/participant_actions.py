@@ -186,10 +186,10 @@ class ParticipantActions(QObject):
         """Yield the menu entries that edit one registration or its payments."""
         tickets = self._context.opened.tickets
         yield _("Edit the registration…"), "edit", partial(self.edit, detail, row)
-        if row.left > 0 or (row.state not in CHARGED_STATES and row.price > row.paid):
-            yield _("Record a payment…"), "euro", partial(self.record_payment, detail, row)
+        if row.left > 0:
+            yield _("Record a payment…"), "euro", partial(self.record_payment, row)
         if row.paid > 0:
-            yield _("Record a refund…"), "euro", partial(self.record_payment, detail, row, is_refund=True)
+            yield _("Record a refund…"), "euro", partial(self.refund, detail, row)
         if row.left < 0:
             keep_text = _(
                 "Do not refund the {amount}",
@@ -221,11 +221,18 @@ class ParticipantActions(QObject):
         open_registration_form(self._page, detail, row)
 
     @needs(Permission.MONEY)
-    def record_payment(self, detail: EventDetail, row: RegistrationRow, *, is_refund: bool = False) -> None:
-        """Open the form that records a ticket payment or refund."""
-        from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_payment_form
+    def record_payment(self, row: RegistrationRow) -> None:
+        """Open the payment form for a place."""
+        from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 
-        open_ticket_payment_form(self._page, detail, row, is_refund=is_refund)
+        open_payment_form(self._page, self._context, receivable_id=row.receivable_id)
+
+    @needs(Permission.MONEY)
+    def refund(self, detail: EventDetail, row: RegistrationRow) -> None:
+        """Open the form that records the refund of a place."""
+        from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_refund_form
+
+        open_ticket_refund_form(self._page, detail, row)
 
     @needs(Permission.SECRETARIAT)
     def edit_ticket_types(self, detail: EventDetail) -> None:

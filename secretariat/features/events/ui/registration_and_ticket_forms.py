@@ -18,7 +18,7 @@ from secretariat.core.text_normalization import name_key
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.events.commands.tickets import (
     EditRegistration,
-    RecordTicketPayment,
+    RefundTicket,
     RenameReason,
     SetTicketTypes,
 )
@@ -171,40 +171,27 @@ def open_registration_form(page: Page, detail: EventDetail, row: RegistrationRow
     editor.begin(dialog)
 
 
-def open_ticket_payment_form(page: Page, detail: EventDetail, row: RegistrationRow, *, is_refund: bool = False) -> None:
-    """Open the form that records a ticket payment or refund, prefilled with the balance."""
+def open_ticket_refund_form(page: Page, detail: EventDetail, row: RegistrationRow) -> None:
+    """Open the form that records the refund of a place, prefilled with what was overpaid."""
     context, form = page.context, FormWidget()
     form.add("amount", _("Amount"), MoneyEdit(currency=get_currency(detail.currency)), 4, required=True)
     means = [(None, _("To choose")), *((method, _(PAYMENT_METHOD_LABELS[method])) for method in _PAYMENT_METHODS)]
     method = ComboField(means)
     form.add("method", _("Means of payment"), method, 4, missing=_("Choose the payment method."))
     form.add("paid_on", _("Date"), DateEdit(DateTense.PAST, today=context.today), 4, required=True)
-    cheque_fields = (
-        ()
-        if is_refund
-        else (form.add("cheque_number", _("Cheque n°"), QLineEdit(), 4), form.add("bank", _("Bank"), QLineEdit(), 8))
-    )
-
-    def show_cheque_fields(_index: int = 0) -> None:
-        for field in cheque_fields:
-            field.setVisible(method.currentData() == PaymentMethod.CHEQUE)
-
-    method.currentIndexChanged.connect(show_cheque_fields)
-    title = _("Refund to {name}", name=row.name) if is_refund else _("Payment from {name}", name=row.name)
     price, paid = (locale_formatting.format_money(amount, detail.currency) for amount in (row.price, row.paid))
     balance_text = _("price {price}, paid {paid}", price=price, paid=paid)
     FormDialog(
         page,
         form,
-        title=title,
+        title=_("Refund to {name}", name=row.name),
         subtitle=f"{detail.row.title} · {balance_text}",
-        verb=pgettext("place", "Note the refund") if is_refund else _("Record the payment"),
-        make=lambda values: RecordTicketPayment(registration_id=row.id, is_refund=is_refund, paid=row.paid, **values),
-        send=context.opened.tickets.record_payment,
+        verb=pgettext("place", "Note the refund"),
+        make=lambda values: RefundTicket(registration_id=row.id, paid=row.paid, **values),
+        send=context.opened.tickets.refund,
         size=QSize(640, 300),
-        draft_name=f"place-paid:{row.id}:{is_refund}",
-    ).begin({"amount": max(ZERO, -row.left if is_refund else row.left) or None, "paid_on": context.today()})
-    show_cheque_fields()
+        draft_name=f"place-refund:{row.id}",
+    ).begin({"amount": max(ZERO, -row.left) or None, "paid_on": context.today()})
 
 
 def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: bool) -> None:

@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
 
-from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
-from secretariat.core.money import EUR, get_currency
+from secretariat.core.money import EUR
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
-from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, RecordGift, SaveEntitlement
+from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, SaveEntitlement
 from secretariat.features.gifts.rows import (
     DonorRow,
     EntitlementRow,
@@ -25,17 +24,11 @@ from secretariat.features.gifts.rows import (
     list_pending_in,
 )
 from secretariat.features.gifts.rules import BeneficiaryQuality
-from secretariat.features.ledger.rows import AccountRow
-from secretariat.features.ledger.rules import ZERO, AccountKind, PaymentMethod
-from secretariat.features.members.rows import PayerRow
-from secretariat.features.members.ui.shared.member_search_field import PayerEdit
+from secretariat.features.ledger.rules import ZERO, PaymentMethod
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.file_button import FileButton
 from secretariat.ui.kit.side_panel_form import SideForm
-from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
-from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -55,36 +48,6 @@ def _show_fields_for(form: FormWidget, choice: ComboField, value: object, *keys:
 
     choice.currentIndexChanged.connect(lambda _index: update())
     update()
-
-
-def build_gift_form(
-    context: UiContext, book: GiftBook, members: Sequence[PayerRow], accounts: Sequence[AccountRow]
-) -> SideForm:
-    """Build the form that records a gift. The account is asked for only if there is a real choice."""
-    form, member, other, method = FormWidget(), PayerEdit(), QLineEdit(), ComboField(_list_methods())
-    member.set_payers(members)
-    names = [donor.details.name for donor in book.all_donors if donor.party_id is None]
-    other.setCompleter(make_completer(names, other, _("Donors")))
-    form.add("party_id", _("Member"), member)
-    form.add("payer", _("Or another donor"), other, help=_("Leave both empty for an anonymous gift."))
-    form.add("amount", _("Amount"), MoneyEdit(currency=get_currency(book.currency)), 6, required=True)
-    form.add("paid_on", _("Date"), DateEdit(DateTense.PAST, today=context.today), 6, required=True)
-    form.add("method", pgettext("gift", "Paid by"), method)
-    form.add("cheque_number", _("Cheque number"), QLineEdit(), 6)
-    form.add("bank", _("Bank"), QLineEdit(), 6)
-    offered = [row for row in accounts if not row.is_closed and row.kind in (AccountKind.BANK, AccountKind.ONLINE)]
-    if len(offered) > 1:
-        form.add("account_id", _("Account"), ComboField([(row.id, row.name) for row in offered]))
-        _show_fields_for(form, method, PaymentMethod.TRANSFER, "account_id")
-    form.set_values({"paid_on": context.today(), "method": PaymentMethod.CHEQUE})
-    _show_fields_for(form, method, PaymentMethod.CHEQUE, "cheque_number", "bank")
-
-    def build_command(values: Mapping[str, Any]) -> RecordGift:
-        return RecordGift(**{key: value for key, value in values.items() if not form.fields[key].isHidden()})
-
-    return SideForm(
-        _("Record a gift"), "", form, build_command, verb=_("Save"), drafts=context.drafts, draft_name="gift:new"
-    )
 
 
 def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> SideForm:

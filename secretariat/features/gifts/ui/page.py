@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from datetime import date
 from decimal import Decimal
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
@@ -15,7 +16,7 @@ from secretariat.core.locale_formatting import format_money, format_short_date, 
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
-from secretariat.features.gifts.commands import RecordGift
+from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.gifts.documents import format_gift_dates
 from secretariat.features.gifts.routes import GiftsRoute, NewGiftRoute, SendTaxReceiptsRoute, TaxReceiptsRoute
 from secretariat.features.gifts.rows import DonorRow, Gift, GiftBook, GiftRow, TaxReceiptRow
@@ -24,9 +25,8 @@ from secretariat.features.gifts.service import GiftsService
 from secretariat.features.gifts.summaries import format_declaration, format_declaration_deadline, format_receipt_state
 from secretariat.features.gifts.ui import forms
 from secretariat.features.ledger.routes import TransactionsRoute
-from secretariat.features.ledger.rows import AccountRow, TransactionFilter
-from secretariat.features.ledger.rules import ZERO
-from secretariat.features.members.rows import PayerRow
+from secretariat.features.ledger.rows import TransactionFilter
+from secretariat.features.ledger.rules import ZERO, CategoryKey
 from secretariat.ui.actions import act
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.context import UiContext
@@ -254,8 +254,6 @@ class GiftsPage(ListGroupPage):
         self.receipts = TaxReceiptList(context, self._record_gift)
         super().__init__(context, _("Gifts"), {"gifts": self.gifts, "donors": self.donors, "receipts": self.receipts})
         self.book: GiftBook | None = None
-        self._members: Sequence[PayerRow] = ()
-        self._accounts: Sequence[AccountRow] = ()
         self.year = ComboField()
         self.year.setAccessibleName(_("Year"))
         self.year.setMinimumContentsLength(9)
@@ -279,14 +277,10 @@ class GiftsPage(ListGroupPage):
         self.choice.chosen.connect(lambda _key: self._update_banner())
 
     def _load(self, year: int | None) -> None:
-        self.live.set_query(
-            lambda app: (app.service(GiftsService).book(year), app.members.picker_rows(), app.ledger.accounts()),
-            lambda loaded: self._show_book(*loaded),
-        )
+        self.live.set_query(lambda app: app.service(GiftsService).book(year), self._show_book)
 
-    def _show_book(self, book: GiftBook, members: Sequence[PayerRow], accounts: Sequence[AccountRow]) -> None:
+    def _show_book(self, book: GiftBook) -> None:
         self.book = self.gifts.book = self.donors.book = self.receipts.book = book
-        self._members, self._accounts = members, accounts
         self.year.set_options([(period.year, period.label) for period in book.years])
         self.year.set_value(book.declaration.period.year)
         self.gifts.show_rows(book.gifts)
@@ -317,20 +311,14 @@ class GiftsPage(ListGroupPage):
         self.choice.choose(key)
 
     def _record_gift(self) -> None:
-        if self.book is not None:
-            self._show_list("gifts")
-            form = forms.build_gift_form(self.context, self.book, self._members, self._accounts)
-            self.gifts.show_form(form, self._save_gift, self._show_gift)
+        self._show_list("gifts")
+        open_payment_form(self, self.context, category=CategoryKey.GIFTS, then=self._show_gift)
 
-    def _save_gift(self, command: RecordGift) -> tuple[int, int]:
-        """Record a gift in the worker thread; return its id and the year that lists it."""
-        app = self.context.opened
-        return app.service(GiftsService).record_gift(command), app.association.period(command.paid_on).year
-
-    def _show_gift(self, saved: tuple[int, int]) -> None:
-        if saved[1] != self.year.value():
-            self._load(saved[1])
-        self.gifts.select_row(saved[0])
+    def _show_gift(self, payment_id: int, paid_on: date) -> None:
+        """Select a new gift, in the year that lists it."""
+        association = self.context.opened.association
+        act(self.context, lambda _progress: association.period(paid_on).year, on_done=self._load, owner=self)
+        self.gifts.select_row(payment_id)
 
     @needs(Permission.MONEY)
     def edit_entitlement(self) -> None:

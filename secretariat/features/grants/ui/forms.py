@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from datetime import date
 from decimal import Decimal
 from functools import partial
 from pathlib import Path
@@ -17,6 +18,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_money, format_number, format_short_date
 from secretariat.core.text_normalization import name_key, search_key
+from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
     RecordGrantDecision,
@@ -52,7 +54,8 @@ from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.text import format_budget_variance, format_grant_amount, format_whole_percent
 from secretariat.features.grants.ui.expense_table import build_day_column, format_shares
 from secretariat.features.ledger.routes import NewTransactionRoute
-from secretariat.features.ledger.rules import CategoryKey, CategoryKind
+from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow
+from secretariat.features.ledger.rules import CategoryKey, CategoryKind, PaymentMethod
 from secretariat.features.ledger.ui.shared.pickers import AccountComboBox
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
@@ -238,7 +241,7 @@ def _build_account_field(overview: GrantsOverview, account_id: int | None = None
 def open_grant_instalment_form(
     page: Page, overview: GrantsOverview, detail: GrantDetail, step: GrantStepRow
 ) -> FormDialog:
-    """Open the form of a payment, which is only planned until it has a date of receipt."""
+    """Open the form that plans a payment, corrects one that was received, or notes aid in kind."""
     service, row = page.context.opened.service(GrantsService), detail.row
     notified_on = row.step(GrantStepKind.DECISION).done_on
     legal_hint = ""
@@ -256,10 +259,10 @@ def open_grant_instalment_form(
     )
     form.add("kind", _("Kind"), ComboField([(kind, _(kind.label)) for kind in PAYMENT_STEPS]), 6)
     form.add("due_on", _("Payment expected on"), _build_date_field(row, DateTense.COMING), 6, help=legal_hint)
-    form.add("done_on", _("Payment received on"), _build_date_field(row, DateTense.PAST), 6)
-    if row.aid is not AidType.IN_KIND:
-        hint = _("Once received, the payment is added to your transactions automatically. Do not enter it there again.")
-        form.add("account_id", _("Account"), _build_account_field(overview, step.account_id), help=hint)
+    if step.transaction_id is not None or row.aid is AidType.IN_KIND:
+        form.add("done_on", _("Payment received on"), _build_date_field(row, DateTense.PAST), 6)
+    if step.transaction_id is not None:
+        form.add("account_id", _("Account"), _build_account_field(overview, step.account_id))
     dialog = FormDialog(
         page,
         form,
@@ -280,10 +283,37 @@ def open_grant_instalment_form(
     )
     if step in row.instalments:
         add_remove_button(page, dialog, _("Delete"), lambda: service.remove_instalment(row.id, step))
-    is_rest = step.kind is GrantStepKind.BALANCE and not step.done_on and (detail.withheld or not step.amount)
-    amount = detail.expected_balance or None if is_rest else step.amount
-    dialog.begin({"amount": amount, "kind": step.kind, "due_on": step.due_on, "done_on": step.done_on})
+    values = {"amount": _suggest_amount(detail, step), "kind": step.kind, "due_on": step.due_on}
+    dialog.begin(values | {"done_on": step.done_on} if step.done_on else values)
     return dialog
+
+
+def _suggest_amount(detail: GrantDetail, step: GrantStepRow) -> Decimal | None:
+    is_rest = step.kind is GrantStepKind.BALANCE and not step.done_on and (detail.withheld or not step.amount)
+    return detail.expected_balance or None if is_rest else step.amount
+
+
+def receive_instalment(page: Page, detail: GrantDetail, step: GrantStepRow) -> None:
+    """Open the payment form for an awaited advance or for the balance."""
+    context = page.context
+    app = context.opened
+
+    def complete(payment_id: int, _paid_on: date) -> None:
+        service = app.service(GrantsService)
+        act(context, lambda _progress: service.complete_instalment(detail.row.id, step, payment_id), owner=page)
+
+    def open_form(owed: Sequence[ReceivableRow]) -> None:
+        open_payment_form(
+            page,
+            context,
+            receivable_id=min((receivable.id for receivable in owed), default=0),
+            amount=_suggest_amount(detail, step),
+            method=PaymentMethod.TRANSFER,
+            then=complete,
+        )
+
+    of_grant = ReceivableFilter(grant_id=detail.row.id)
+    act(context, lambda _progress: app.ledger.receivables(of_grant), on_done=open_form, owner=page)
 
 
 def open_action_budget_form(page: Page, overview: GrantsOverview, detail: GrantDetail, year: int) -> FormDialog:

@@ -27,7 +27,7 @@ from secretariat.features.grants.rows import (
     GrantsOverview,
     GrantStepRow,
 )
-from secretariat.features.grants.rules import PAYMENT_STEPS, GrantDocumentKind, GrantStatus, GrantStepKind
+from secretariat.features.grants.rules import PAYMENT_STEPS, AidType, GrantDocumentKind, GrantStatus, GrantStepKind
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui import forms as application_and_step_forms
 from secretariat.features.grants.ui import grant_detail_cards
@@ -556,7 +556,7 @@ class GrantsView(Page):
 
     @needs(Permission.MONEY)
     def open_step(self, key: str) -> None:
-        """Open the form of a grant step. If advances exist, first ask which one to open."""
+        """Open the form of a grant step. For a payment, first ask whether to record, plan or correct one."""
         if (grant := self.row) is None:
             return
         kind = GrantStepKind(key)
@@ -564,15 +564,25 @@ class GrantsView(Page):
             self.context.notify(_("Nothing has been granted yet. Record the funder’s decision first."), kind="refused")
         elif kind not in PAYMENT_STEPS:
             application_and_step_forms.open_grant_step_form(self, grant, kind)
-        elif kind is GrantStepKind.BALANCE or not grant.advances:
+        elif len(actions := self._list_instalment_actions(grant, kind)) == 1:
             self._open_instalment(grant.step(kind))
         else:
-            actions = [
-                (_format_instalment(grant, advance), partial(self._open_instalment, advance))
-                for advance in grant.advances
-            ]
-            actions.append((_("Add an advance…"), partial(self._open_instalment, GrantStepRow(kind=kind))))
             self._show_menu(get_position_below(self.steps) + QPoint(self.steps.width() // 2, 0), actions)
+
+    def _list_instalment_actions(self, grant: GrantRow, kind: GrantStepKind) -> list[tuple[str, Callable[[], object]]]:
+        steps = [step for step in grant.instalments if step.kind is kind]
+        actions: list[tuple[str, Callable[[], object]]] = []
+        if grant.awaited and grant.aid is not AidType.IN_KIND:
+            awaited = next((step for step in steps if not step.done_on), GrantStepRow(kind=kind))
+            actions.append((_("Record a payment…"), partial(self._receive_instalment, awaited)))
+        actions += ((_format_instalment(grant, step), partial(self._open_instalment, step)) for step in steps)
+        if kind is GrantStepKind.ADVANCE or not steps:
+            actions.append((_("Plan a payment…"), partial(self._open_instalment, GrantStepRow(kind=kind))))
+        return actions
+
+    def _receive_instalment(self, step: GrantStepRow) -> None:
+        if self.dossier is not None:
+            application_and_step_forms.receive_instalment(self, self.dossier.detail, step)
 
     @needs(Permission.MONEY)
     def _open_instalment(self, step: GrantStepRow) -> None:

@@ -40,8 +40,9 @@ from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.backdating import on_day
 from tests.helpers.club_year import settle_debt
 from tests.helpers.ui.book_driver import TODAY, BookDriver, show_book
+from tests.helpers.ui.money_received import fill_payment, save_payment
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.treasurer_driver import labels, simplify_amounts
+from tests.helpers.ui.treasurer_driver import labels
 from tests.helpers.ui.windows import settle
 
 pytestmark = pytest.mark.usefixtures("no_stray_windows")
@@ -120,16 +121,15 @@ def test_ticks_give_the_balance_of_the_statement_and_each_side_of_a_transfer_has
     assert book.footer().startswith("Solde pointé : 0 ")
 
 
-def test_a_members_money_pays_her_dues_only_if_chosen_and_the_rest_needs_a_category(book: BookDriver) -> None:
+def test_a_members_money_pays_her_dues_only_if_chosen_and_the_rest_has_a_category(book: BookDriver) -> None:
     add_alice(book)
     book.click(book.page.income_button)
-    book.fill(amount="100", party_id="martin alice")
-    assert "Il reste 40 à régler" in simplify_amounts(book.form.fields["receivable_id"].message)
-    assert book.form.value("receivable_id") is None
-    book.save(receivable_id="40", account_id="Chèques")
-    assert book.form.invalid_keys() == ("category_id",)
-    assert simplify_amounts(book.form.fields["category_id"].title.text()) == "Catégorie du montant restant (60)"
-    book.save(category_id="Dons")
+    form = fill_payment(book.window, "100", category="Dons", name="martin alice")
+    form.name.accept_text()
+    form.update_hints()
+    assert "40" in form.fields[form.name].message
+    form.income.is_whole.click()
+    save_payment(book.window)
     assert book.lines("label", "category", "income") == ["Alice Martin Cotisations, Dons 100"]
     assert (book.page.book.owed, book.balances()) == ((), "0 · 0 · 100")
     assert book.app.dues.undeposited_cheques().total == 100
@@ -137,9 +137,10 @@ def test_a_members_money_pays_her_dues_only_if_chosen_and_the_rest_needs_a_categ
 
 def test_a_cheque_needs_a_name_which_may_be_anybodys(book: BookDriver) -> None:
     book.click(book.page.income_button)
-    book.save(amount="200", category_id="Dons", account_id="Chèques")
-    assert book.form.invalid_keys() == ("party_id",)
-    book.save(party_id="Jeanne Moreau", cheque_number="123")
+    form = fill_payment(book.window, "200", category="Dons", method="cheque")
+    form.submit()
+    assert "chèque" in form.fields[form.name].message
+    save_payment(book.window, name="Jeanne Moreau", number="123")
     (row,) = book.app.ledger.transactions(TransactionFilter())
     assert (row.party_id, row.name, row.cheque_number, row.account) == (
         None,
@@ -250,9 +251,10 @@ def test_the_vat_held_is_paid_from_the_list_of_what_is_owed(book: BookDriver) ->
             ReceivableAdjustment(receivable_id=sale_id, kind=AdjustmentKind.VAT, amount=Decimal(20), noted_on=TODAY)
         )
     show_book(book.window, ReceivablesRoute())
-    for label in ("Stage", "TVA"):
-        book.run_action(label, "Enregistrer le paiement")
-        book.save()
+    book.run_action("Stage", "Enregistrer un paiement")
+    save_payment(book.window, method="transfer")
+    book.run_action("TVA", "Enregistrer un paiement")
+    book.save()
     assert (book.lines("label"), book.balances()) == ([], "100 · 0")
 
 
@@ -317,7 +319,7 @@ def test_the_foot_sets_an_early_renewal_apart_as_the_report_does(book: BookDrive
     add_alice(book)
     book.app.dues.enrol(year=2027)
     for due in book.app.ledger.receivables(ReceivableFilter()):
-        settle_debt(book.app, due.id, "40", TODAY, party_id=due.party_id)
+        settle_debt(book.app, due.id, "40", TODAY, party_id=due.party_id, is_another=True)
     add_rent(book, 10)
     assert book.footer() == "3 lignes · Recettes : 40 · Dépenses : 10 · Différence : 30 · Reçu d’avance : 40"
     assert book.app.ledger.report(2026).result == 30

@@ -16,18 +16,19 @@ from secretariat.features.members.rules import PartyKind
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.book_driver import TODAY, BookDriver, show_book
 from tests.helpers.ui.forms import close_dialogs
+from tests.helpers.ui.money_received import save_payment
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.treasurer_driver import simplify_amounts
 
-# Each member's rate, then what was paid and into which account.
+# Each member's rate, then what was paid and how.
 MEMBERS = {
-    "Ana": ("Normal", "40", "Chèques"),
-    "Bea": ("Normal", "40", "Chèques"),
-    "Cyr": ("Couple", "65", "Chèques"),
-    "Dan": ("Normal", "40", "Caisse"),
-    "Eve": ("Réduit", "25", "Caisse"),
+    "Ana": ("Normal", "40", "cheque"),
+    "Bea": ("Normal", "40", "cheque"),
+    "Cyr": ("Couple", "65", "cheque"),
+    "Dan": ("Normal", "40", "cash"),
+    "Eve": ("Réduit", "25", "cash"),
     "Fay": ("Normal", "", ""),
-    "Guy": ("Normal", "100", "Chèques"),
+    "Guy": ("Normal", "100", "cheque"),
 }
 
 
@@ -37,7 +38,7 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
     book = BookDriver(window, hands, home)
     app = book.app
     app.association.set_feature_enabled("gifts", True)
-    for name, (rate, _amount, _account) in MEMBERS.items():
+    for name, (rate, _amount, _method) in MEMBERS.items():
         app.members.add_member(
             AddMember(kind=PartyKind.PERSON, first_name=name, last_name="Roy", category_id=book.rates[rate])
         )
@@ -50,11 +51,10 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
     book.record(page.opening_button, balance_1="1200", balance_2="45", savings="3000")
 
     show_book(window, ReceivablesRoute())
-    for name, (_rate, amount, account) in (*MEMBERS.items(), ("Luc", ("", "12", "Chèques"))):
+    for name, (_rate, amount, method) in (*MEMBERS.items(), ("Luc", ("", "12", "cheque"))):
         if amount:
-            book.run_action(name, "Enregistrer le paiement")
-            book.fill(amount=amount, account_id=account)
-            book.save(**({"category_id": "Dons"} if name == "Guy" else {}))
+            book.run_action(name, "Enregistrer un paiement")
+            save_payment(window, amount, method=method, category="Dons" if name == "Guy" else "")
     assert book.balances() == "1200 · 3000 · 110 · 257"
     book.click(next(link for link in page.balances.findChildren(QPushButton) if link.text() == "Déposer les chèques"))
     hands.press("Ctrl+P")
@@ -67,18 +67,22 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
 
     show_book(window, NewReceivableRoute())
     book.save(amount="36", party_id="Paul", description="Essence", category_id="Déplacements")
-    book.run_action("Essence", "Enregistrer le paiement")
+    book.run_action("Essence", "Enregistrer un paiement")
     book.save()
     assert book.footer().endswith("À recevoir : 80 · À payer : 0")
-    for button, amount, category, account in (
-        (page.income_button, "310", "Événements", "Caisse"),
-        (page.income_button, "500", "Subventions", "Banque"),
-        (page.income_button, "72", "Intérêts", "Livret"),
-        (page.expense_button, "600", "Loyers", "Banque"),
-        (page.expense_button, "112,40", "Assurance", "Banque"),
-        (page.expense_button, "58,30", "Réceptions", "Caisse"),
+    for amount, category, method, account in (
+        ("310", "Événements", "cash", "Caisse"),
+        ("500", "Subventions", "transfer", "Banque"),
+        ("72", "Intérêts", "transfer", "Livret"),
     ):
-        book.record(button, amount=amount, category_id=category, account_id=account)
+        book.click(page.income_button)
+        save_payment(window, amount, method=method, category=category, account=account)
+    for amount, category, account in (
+        ("600", "Loyers", "Banque"),
+        ("112,40", "Assurance", "Banque"),
+        ("58,30", "Réceptions", "Caisse"),
+    ):
+        book.record(page.expense_button, amount=amount, category_id=category, account_id=account)
     book.record(page.transfer_button, amount="300", source_id="Caisse", account_id="Banque")
     book.record(page.transfer_button, amount="400", source_id="Banque", account_id="Livret")
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from decimal import Decimal
-
 import pytest
 
 from secretariat.features.association.models import Association
@@ -14,6 +12,7 @@ from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.services.gifts import ADDRESS, DONOR
 from tests.helpers.ui.forms import find_open_form
+from tests.helpers.ui.money_received import save_payment
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.windows import settle
 
@@ -32,7 +31,7 @@ def submit(window: MainWindow, **values: object) -> None:
 @pytest.mark.smoke
 def test_a_gift_gets_its_receipt_once_the_association_has_confirmed(opened: MainWindow) -> None:
     opened.go_to(NewGiftRoute())
-    submit(opened, payer=DONOR, amount=Decimal(200))
+    save_payment(opened, "200", name=DONOR)
     page = opened.current_page()
     assert isinstance(page, GiftsPage)
     row = page.gifts.list.table.current_row()

@@ -8,7 +8,7 @@ from zipfile import ZipFile
 
 import pytest
 from PySide6.QtCore import QPoint
-from PySide6.QtWidgets import QApplication, QPushButton
+from PySide6.QtWidgets import QApplication, QMenu, QPushButton
 
 from secretariat.features.grants.commands import SaveGrantAnswers
 from secretariat.features.grants.rules import GrantDocumentKind, GrantStatus
@@ -24,6 +24,7 @@ from tests.helpers.services.grants import book, category_id
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.grants import grants
+from tests.helpers.ui.money_received import save_payment
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
@@ -48,6 +49,14 @@ def fill(window: MainWindow, hands: SimulatedUser, **typed: str) -> None:
 
 def step(view: GrantsView, hands: SimulatedUser, rank: int) -> None:
     hands.click(view.steps, QPoint(view.steps.width() * rank // 6 + 30, 14))
+
+
+def choose(text: str) -> None:
+    menu = QApplication.activePopupWidget()
+    assert isinstance(menu, QMenu)
+    action = next(action for action in menu.actions() if action.text() == text)
+    menu.hide()
+    action.trigger()
 
 
 def cautions(view: GrantsView) -> list[str]:
@@ -110,6 +119,7 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
     step(view, hands, 2)
     fill(opened, hands, done_on=f"12/03/{year}", cap_percent="75")
     step(view, hands, 3)
+    choose("Prévoir un versement…")
     fill(opened, hands, amount="14400")
 
     book(app, 14_400, CategoryKey.GRANTS, date(year, 4, 3))
@@ -141,7 +151,8 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
     hands.click(dialog.sent_button)
     fill(opened, hands)
     step(view, hands, 5)
-    fill(opened, hands, done_on="hier")
+    choose("Enregistrer un paiement…")
+    save_payment(opened, paid_on="hier")
     assert view.row is not None
     assert (view.row.standing, view.row.received, view.costs.add_button.isVisible()) == (
         GrantStatus.SETTLED,

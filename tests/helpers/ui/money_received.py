@@ -1,0 +1,37 @@
+"""Fill the payment form that a screen has opened."""
+
+from secretariat.features.dues.ui.payment_form import PaymentForm
+from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
+from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.windows import settle
+
+
+def fill_payment(
+    window: MainWindow, amount: str = "", *, method: str = "", category: str = "", account: str = "", **texts: str
+) -> PaymentForm:
+    """Fill the open form; ``texts`` are by field, and a category or an account is chosen by its first words."""
+    settle(window)
+    (form,) = (dialog.form for dialog in window.findChildren(PaymentDialog) if dialog.isVisible())
+    if method:
+        form.method.set_value(PaymentMethod(method))
+    if amount:
+        form.amount.setText(amount)
+    for key, text in texts.items():
+        getattr(form, key).setText(text)
+    form.update_hints()
+    if category:
+        form.add_income()
+    for choice, text in ((form.income.category, category), (form.account, account)):
+        if text:
+            choice.setCurrentIndex(next(at for at in range(choice.count()) if choice.itemText(at).startswith(text)))
+    return form
+
+
+def save_payment(window: MainWindow, amount: str = "", **texts: str) -> None:
+    """Fill the open form and save it, which must succeed."""
+    form = fill_payment(window, amount, **texts)
+    form.submit()
+    settle(window)
+    assert not any(dialog.isVisible() for dialog in window.findChildren(PaymentDialog)), form.strip.text.text()
+    window.activateWindow()
