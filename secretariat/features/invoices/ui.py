@@ -18,6 +18,7 @@ from secretariat.features.association.routes import IdentitySettingsRoute
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
+from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
 from secretariat.features.invoices.routes import InvoiceRoute, SendInvoicesRoute
 from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt, ListedInvoice
@@ -109,6 +110,9 @@ class InvoicesPage(ListPage[ListedInvoice]):
             (_("Send"), partial(_send_invoices, context, (row.id,)), self.permission),
             (_("Print…"), print_copy, True),
         ]
+        if invoice.is_active and row.debt.balance > 0:
+            pay = partial(open_payment_form, self, context, receivable_id=invoice.receivable_ids[0])
+            actions.append((_("Record a payment…"), pay, self.permission))
         if invoice.is_active and row.debt.paid:
             title = _("Print {number} with its payments…", number=invoice.number)
             actions.append((title, partial(print_copy, is_updated=True), True))

@@ -250,7 +250,8 @@ class TransactionsPage(Page):
         if kind is not CategoryKind.INCOME or (settled is not None and settled.kind is ReceivableKind.VAT):
             self.prepare_form(lambda setting: self.transactions.show_form(setting, kind, None, settled, beside))
         elif settled is not None:
-            open_payment_form(self, self.context, receivable_id=settled.id)
+            of_one_year = settled.balance if settled.kind is ReceivableKind.GRANT else None
+            open_payment_form(self, self.context, receivable_id=settled.id, amount=of_one_year)
         else:
             self.transactions.record_income()
 

@@ -14,7 +14,7 @@ from secretariat.features.dues.queries.payments_and_credits import load_open_cha
 from secretariat.features.dues.rows import OpenDue, PaymentDraft
 from secretariat.features.dues.rows.deposit_slips_and_batches import get_payer_key
 from secretariat.features.dues.rules import Charge
-from secretariat.features.ledger.models import Invoice, InvoiceItem, Split
+from secretariat.features.ledger.models import GrantReceivable, Invoice, InvoiceItem, Split
 from secretariat.features.ledger.queries.allocations import load_credits, load_held_amounts
 from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
@@ -24,14 +24,18 @@ from secretariat.features.members.models import Party
 
 
 def load_receivable_draft(session: Session, receivable_ids: Collection[int]) -> PaymentDraft:
-    """Propose receivables of one debtor with the rest of their invoice, and offer the debtor's other debts.
+    """Propose receivables of one debtor with the rest of their invoice or grant, and offer the debtor's other debts.
 
     The party id is 0 for a debtor who is not in the directory. Raises ``UserError`` if nothing is left to pay.
     """
     invoices = select_invoiced(Invoice.id, Invoice.party_id).where(InvoiceItem.receivable_id.in_(receivable_ids))
     customer_ids = dict(session.execute(invoices).all())
     items = select(InvoiceItem.receivable_id).where(InvoiceItem.invoice_id.in_(customer_ids))
-    ids = {*receivable_ids, *session.scalars(items)}
+    grant_ids = select(GrantReceivable.grant_id).where(GrantReceivable.id.in_(receivable_ids)).correlate(None)
+    later_years = select(GrantReceivable.id).where(
+        GrantReceivable.grant_id.in_(grant_ids), GrantReceivable.id > min(receivable_ids)
+    )
+    ids = {*receivable_ids, *session.scalars(items), *session.scalars(later_years)}
     rows = load_receivable_rows(session, ReceivableFilter(ids=tuple(ids), side=CategoryKind.INCOME))
     if not rows:
         raise UserError(N_("There is nothing left to pay."))

@@ -19,20 +19,24 @@ from secretariat.features.ledger.rows import ReceivableFilter
 from secretariat.features.ledger.rules import CategoryKey, ReceivableKind
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.money_received import save_payment
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.windows import settle
 
 
 @pytest.mark.smoke
-def test_an_invoice_is_cancelled_from_its_list(opened: MainWindow) -> None:
+def test_an_invoice_is_paid_and_cancelled_from_its_list(opened: MainWindow) -> None:
     app = get_app(opened)
-    due = next(row for row in app.dues.campaign_detail().rows if row.called and not row.is_cancelled)
+    due = next(row for row in app.dues.campaign_detail().rows if row.balance > 1 and not row.is_cancelled)
     app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
     opened.go_to(InvoicesRoute())
     settle(opened)
     page = opened.current_page()
     assert isinstance(page, InvoicesPage)
+    next(call for text, call, _is_possible in page.list_actions(page.rows[0]) if "un paiement" in text)()
+    save_payment(opened, "1")
     (row,) = page.rows
+    assert row.debt.paid == due.paid + 1
     next(call for text, call, _is_possible in page.list_actions(row) if "avoir" in text)()
     panel = page.pane.form()
     assert panel is not None

@@ -50,23 +50,25 @@ def open_payment_form(
     year: int | None = None,
     choices: FullPaymentChoices = SEASON_CHOICES,
     receivable_id: int | None = None,
+    amount: Decimal | None = None,
     category: CategoryKey | int | None = None,
     is_income: bool = False,
     event_id: int | None = None,
     method: PaymentMethod | None = None,
     account_id: int | None = None,
     paid_on: date | None = None,
-    then: Callable[[int], object] | None = None,
+    then: Callable[[int, date], object] | None = None,
 ) -> None:
     """Load what a payment is for, then open a ``PaymentDialog`` or say that there is nothing to pay.
 
     Args:
         year: Season on screen; ``choices`` say what else is ticked at first.
         receivable_id: Due, place, sale or grant to pay, with the rest of its invoice; it gives the payer.
+        amount: Amount to propose instead of all that is owed.
         category: Category that takes the whole amount, such as that of gifts.
         is_income: Pay no debt, and let the user choose the category.
         event_id: Event for which other income counts.
-        then: Receives the id of the payment, or of the first cheque.
+        then: Receives the id of the payment, or of the first cheque, and its date.
     """
     dues = context.opened.dues
     debt_ids = () if receivable_id is None else (receivable_id,)
@@ -86,6 +88,7 @@ def open_payment_form(
             method=method or destinations.find_method(account_id) or usual_method,
             paid_on=paid_on,
             payer=payer,
+            amount=amount,
             category_id=destinations.find_category_id(category) if isinstance(category, CategoryKey) else category,
             is_whole=is_income or category is not None,
             event_id=event_id,
@@ -116,7 +119,7 @@ class PaymentDialog(ModalDialog):
         context: UiContext,
         year: int | None,
         choices: FullPaymentChoices,
-        then: Callable[[int], object] | None,
+        then: Callable[[int, date], object] | None,
     ) -> None:
         super().__init__(parent, _("Record a payment"), size=_SIZE)
         self._context = context
@@ -226,7 +229,13 @@ class PaymentDialog(ModalDialog):
         if self.isVisible():
             save = self._context.opened.dues.receive_payment
             submit_form_command(
-                self._context, self, command, save, on_done=self._finish, on_refused=on_refused, owner=self
+                self._context,
+                self,
+                command,
+                save,
+                on_done=partial(self._finish, command.paid_on),
+                on_refused=on_refused,
+                owner=self,
             )
 
     def _show_error(self, error: UserError) -> None:
@@ -235,8 +244,8 @@ class PaymentDialog(ModalDialog):
         else:
             self.form.strip.set_result("bad", str(error))
 
-    def _finish(self, payment_ids: list[int]) -> None:
+    def _finish(self, paid_on: date, payment_ids: list[int]) -> None:
         self._forget_input()
         self.accept()
         if self._then is not None:
-            self._then(payment_ids[0])
+            self._then(payment_ids[0], paid_on)
