@@ -161,7 +161,7 @@ def test_monthly_lists_of_instalments_add_up_to_the_order(club: Club, is_locked:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("steps", ["mMP", "mPM", "Pm", "mpMP", "mpPm", "pPm", "mMpP"])
+@pytest.mark.parametrize("steps", ["mM", "mMP", "mPM", "Pm", "mpMP", "mpPm", "pPm", "mMpP"])
 def test_refund_is_recorded_once_from_either_list(club: Club, steps: str) -> None:
     """The letters stand for the lists of members and of payments, in capitals once the order is refunded."""
     for step in steps:

@@ -264,7 +264,7 @@ class DuesPaymentImporter:
             return
         self._new_prices = new_prices
         amounts = self._read_lines(iter_lines())
-        if not self._lines:
+        if not self._lines and self._source.order_columns is None:  # a list of orders may hold only refunds
             return
         year = self._period.year
         own_amounts = {ref: amounts[ref] for ref in amounts if not self._has_joint_amount(self._lines[ref])}

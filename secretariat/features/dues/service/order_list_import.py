@@ -40,7 +40,7 @@ class OrderListImporter(DuesPaymentImporter):
         self._amount_column = columns.positions["price"]
         self._rows: dict[str, list[Sequence[str]]] = defaultdict(list)
         for row in source.table.rows:
-            if reference := columns.get_cell(row.cells, "reference"):
+            if reference := columns.get_cell(row.cells, "order"):
                 self._rows[reference].append(row.cells)
         stored = load_orders(session)
         self._stored = {reference: stored.get(reference) or OnlineOrder(reference) for reference in self._rows}
@@ -67,7 +67,7 @@ class OrderListImporter(DuesPaymentImporter):
 
     def _is_for_season(self, line: ListedMember, amount: Decimal) -> bool:
         """Return whether a line sets its member's due. Only a code does: a lower rate may be a mere deposit."""
-        reference = self._order_columns.get_cell(line.cells, "reference")
+        reference = self._order_columns.get_cell(line.cells, "order")
         if not any(self._order_columns.read_amount(cells, "promo") for cells in self._rows.get(reference, ())):
             return False
         entry = self._read_entry(line.cells)
@@ -80,7 +80,7 @@ class OrderListImporter(DuesPaymentImporter):
         columns = self._order_columns
         status = columns.get_cell(cells, "status")
         is_offline = bank_keywords.is_offline(status)
-        if not columns.get_cell(cells, "reference") or (status and not (is_offline or bank_keywords.is_booked(status))):
+        if not columns.get_cell(cells, "order") or (status and not (is_offline or bank_keywords.is_booked(status))):
             return None
         amount = columns.read_total(cells)
         if amount is None or amount != round(amount, self._currency.decimals):
@@ -121,7 +121,7 @@ class OrderListImporter(DuesPaymentImporter):
             if not (
                 member.couple and member.ref != min(member.couple, key=abs)
             ):  # both people carry the line's one amount
-                members[self._order_columns.get_cell(member.cells, "reference")].append(member)
+                members[self._order_columns.get_cell(member.cells, "order")].append(member)
         for reference, listed in members.items():
             for member in listed:
                 self._compare_line(reference, member)
@@ -136,7 +136,7 @@ class OrderListImporter(DuesPaymentImporter):
             self._add_notes(members)
 
     def _is_new_money(self, member: ListedMember) -> bool:
-        return not self._stored[self._order_columns.get_cell(member.cells, "reference")].matches
+        return not self._stored[self._order_columns.get_cell(member.cells, "order")].matches
 
     def _compare_line(self, reference: str, member: ListedMember) -> None:
         used = self._used_columns[member.position]
@@ -272,7 +272,7 @@ class OrderListImporter(DuesPaymentImporter):
             self.notes.append(note)
 
     def summarize(self) -> ListedPaymentsSummary:
-        references = {self._order_columns.get_cell(claim.member.cells, "reference") for claim, _amount in self._new}
+        references = {self._order_columns.get_cell(claim.member.cells, "order") for claim, _amount in self._new}
         return replace(super().summarize(), count=len(references), has_order_changes=self.has_order_changes)
 
     def summarize_season(self) -> ListedSeasonSummary:

@@ -740,7 +740,7 @@ class MemberImporter:
         """Build the import report: the status of each line, and notes on the whole file."""
         notes = [*self._source.table.warnings, *self._file_warnings, *(self._dues.notes if self._dues else ())]
         notes += self._iter_decision_notes()
-        if "reference" in self._orders.positions and self._dues and not self._dues.columns:
+        if "order" in self._orders.positions and self._dues and not self._dues.columns:
             notes.append(_("The amounts of these orders are missing or not understood. No payment is imported."))
         if self._source.was_imported:
             notes.insert(0, _("This file was already imported. Your changes will be kept."))

@@ -9,19 +9,19 @@ from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.statements.date_and_amount_parsing import detect_decimal_mark, parse_amount_cell
 
 _HEADERS = {
-    "reference": re.compile(r"(?:reference|numero|n) (?:de )?(?:la )?commande"),
+    "order": re.compile(r"(?:reference|numero|n) (?:de )?(?:la )?commande"),
     "day": re.compile(r"date (?:de )?(?:la )?commande"),
     "status": re.compile(r"statut (?:de la )?commande"),
     "method": re.compile(r"(?:moyen|mode) de paiement"),
     "rate": re.compile(r"tarif|formule"),
     "price": re.compile(r"montant (?:du )?tarif"),
-    "code": re.compile(r"code promo"),
+    "promo_code": re.compile(r"code promo"),
     "promo": re.compile(r"montant (?:du )?code promo"),
     "gift": re.compile(r"(?:montant (?:du )?)?don(?: supplementaire| libre)?"),
     "payer_first_name": re.compile(r"prenom payeur"),
     "payer_last_name": re.compile(r"nom payeur"),
 }
-_MONEY_KEYS = ("reference", "method", "price", "code", "promo", "gift")
+_MONEY_KEYS = ("order", "method", "price", "promo_code", "promo", "gift")
 _GIFT_RATE = re.compile(r"dons?\b(?!.*(?:adhesion|cotisation))")
 
 
@@ -51,7 +51,7 @@ class OrderColumns:
 
     @property
     def is_order_list(self) -> bool:
-        return self.positions.keys() >= {"reference", "day", "price"}
+        return self.positions.keys() >= {"order", "day", "price"}
 
     @property
     def option_names(self) -> list[str]:
@@ -82,7 +82,7 @@ class OrderColumns:
         promo = self.read_amount(cells, "promo")
         if promo is None or not self.get_cell(cells, "price"):
             return None
-        if self.get_cell(cells, "code") and not self.get_cell(cells, "promo"):
+        if self.get_cell(cells, "promo_code") and not self.get_cell(cells, "promo"):
             return None
         total = -abs(promo)
         for amount in (self.read_amount(cells, "price"), *self.read_options(cells).values()):

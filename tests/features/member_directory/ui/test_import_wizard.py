@@ -37,6 +37,7 @@ from secretariat.ui.theme import Theme
 from tests.helpers.club import create_club
 from tests.helpers.club_lists import JUDO, JUDO_RATES, write_workbook
 from tests.helpers.services.import_files import csv_file, names
+from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 
 ROWS = (
@@ -699,3 +700,24 @@ def test_a_list_in_june_asks_its_season_the_price_of_an_activity_and_about_a_pai
     with club.store.read() as unit:
         assert {due.year: due.amount for due in load_called_dues(unit.session, [2026, 2027]).values()} == expected
     club.close()
+
+
+def test_a_list_that_only_refunds_an_order_can_be_imported(
+    qtbot: QtBot, window: QWidget, app_theme: Theme, tmp_path: Path
+) -> None:
+    club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
+    rate = next(iter(create_club(club)))
+    order = SampleOrder(9001, club.today, "Sophie Roux", [OrderedMember("Chloé Petit", rate, 20)])
+    import_members_list(club, build_members_list(order))
+    file = tmp_path / "export.csv"
+    file.write_bytes(build_members_list(order._replace(status="Remboursé")))
+    context = make_context(window, app_theme, club)
+    try:
+        wizard = _open(qtbot, window, context, file)
+        assert wizard.next.text() == "Importer les commandes"
+        wizard.next.click()
+        context.runner.wait_idle()
+        assert not any(account.closing for account in club.ledger.report().accounts)
+    finally:
+        context.runner.close()
+        club.close()
