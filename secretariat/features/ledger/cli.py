@@ -66,7 +66,6 @@ def add_commands(commands: Any) -> None:
         parser.set_defaults(kind=kind)
         parser.add_argument("--account", metavar="NAME", required=True)
         parser.add_argument("--category", metavar="NAME", required=True)
-    income.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
     transfer = add_command(finance, "transfer", record_transfer, _("move money between two accounts"), has_json=True)
     transfer.add_argument("--from", dest="source", metavar="NAME", required=True)
     transfer.add_argument("--to", dest="target", metavar="NAME", required=True)
@@ -81,7 +80,8 @@ def add_commands(commands: Any) -> None:
     refund.add_argument("amount", metavar=_("AMOUNT"))
     refund.add_argument("--account", metavar="NAME", required=True)
     refund.add_argument("--category", metavar="NAME")
-    refund.add_argument("--again", action="store_true")
+    for parser in (income, refund):
+        parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
     for parser in (account, income, expense, transfer, refund):
         parser.add_argument("--on", metavar=_("DATE"), default="")
     report = add_command(finance, "report", print_report, _("show the financial report of a year"), has_json=True)
