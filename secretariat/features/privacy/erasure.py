@@ -16,7 +16,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
-from secretariat.core.text_normalization import name_key, normalize
+from secretariat.core.text_normalization import is_same_name, name_key, normalize
 from secretariat.db.attachment_chunk_deduplication import (
     BlobPacker,
     assemble_blobs,
@@ -55,7 +55,7 @@ from secretariat.features.privacy.queries.rows_mentioning_people import (
     get_data_spec,
     load_rows_by_column,
 )
-from secretariat.features.privacy.rows import ErasurePlan
+from secretariat.features.privacy.rows import DataSubjectRow, ErasurePlan
 from secretariat.features.privacy.rules import format_pseudonym
 from secretariat.features.privacy.rules.pii_matching_and_redaction import TraceMatcher, collect_strings
 from secretariat.formats.table_types import UnreadableFileError
@@ -160,6 +160,10 @@ class _JournalAnonymizer:
     def __init__(self, eraser: RowAnonymizer) -> None:
         self._eraser, self._session, self._scan = eraser, eraser.unit.session, eraser.scan
         self._changed = {name: sorted(ids | eraser.scan.owners[name].keys()) for name, ids in eraser.changed.items()}
+        # A payer without a record leaves no trace to search for, yet the message of the payment names them.
+        self._payers: dict[int | None, DataSubjectRow] = {
+            person.id: person for person in eraser.scan.people if person.other_rows and not person.party_ids
+        }
         self._irreversible_entry_ids: set[int] = set()
         self._owners: defaultdict[int, set[int | None]] = defaultdict(set)  # by journal entry id
         self._related_people: defaultdict[int, set[int]] = defaultdict(set)
@@ -259,9 +263,12 @@ class _JournalAnonymizer:
         if len(owners) != 1:
             return dict(cleaned["message_values"])
         values, erased = self._replace_traces(original, next(iter(owners))), self._erased[entry_id]
+        payer = self._payers.get(next(iter(owners)))
         for name, value in original.items():
             quoted = value.strip("… ") if isinstance(value, str) and values[name] == value else ""
-            if len(quoted) >= _MIN_QUOTE_LENGTH and any(quoted in text for text in erased):
+            if quoted and payer is not None and is_same_name(quoted, payer.name):
+                values[name] = self._eraser.pseudonyms[payer.id]
+            elif len(quoted) >= _MIN_QUOTE_LENGTH and any(quoted in text for text in erased):
                 values[name] = _("[erased]")
         return dict(values)
 
