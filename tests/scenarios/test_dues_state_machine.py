@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from copy import deepcopy
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
@@ -26,18 +26,30 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import _
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.db.store import Store
-from secretariat.features.dues.commands import RecordPayment, StartSeason
+from secretariat.features.bank.service import BankService
+from secretariat.features.dues.commands import CancelPayment, RecordPayment, StartSeason
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.service.enrolments import NobodyToEnrolError
+from secretariat.features.ledger.rules import PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.importing.rows import ImportAnswers
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
-from tests.helpers.services.season_model import FAMILY, FIRST_PRICES, PIANO, SPOUSES, Choices, SeasonModel
+from tests.helpers.services.accounting_sample import add_invoicing_details
+from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
+from tests.helpers.services.books import YearFigures, read_fec_figures, read_report_figures
+from tests.helpers.services.online_orders import (
+    OrderedMember,
+    SampleOrder,
+    build_members_list,
+    build_payments_list,
+    import_members_list,
+)
+from tests.helpers.services.season_model import FAMILY, FIRST_PRICES, PIANO, SPOUSES, Choices, ModelPayment, SeasonModel
 from tests.helpers.services.season_screens import check_screens_agree
 
 NAMES = st.sampled_from(sorted(SPOUSES))
@@ -63,6 +75,11 @@ class SeasonMachine(RuleBasedStateMachine):
         self.app.dues.save_activities([PricedActivity(name=PIANO, amount=Decimal(FIRST_PRICES[PIANO]))])
         self.piano_ids = (self.app.dues.activities()[0].activity_id,)
         self.model = SeasonModel()
+        add_invoicing_details(self.app)  # a FEC is named after the SIREN
+        self.app.association.set_feature_enabled("bank", True)
+        self.orders: list[SampleOrder] = []
+        self.bank_lines: list[str] = []
+        self.locked_figures: dict[int, YearFigures] = {}
         self.ids: dict[str, int] = {}
         self.before_last_action: SeasonModel | None = None
 
@@ -110,7 +127,7 @@ class SeasonMachine(RuleBasedStateMachine):
             self.model.records[name] = Choices(rate)
             self.model.enrol(name, self.model.year)
         self.change_household("Alice Aubert", agrees=False)
-        self.pay("Bruno Aubert", 0, in_full=False)
+        self.pay("Bruno Aubert", 0, in_full=False, is_cheque=True)
 
     @rule(name=NAMES, ahead=SEASONS_AHEAD)
     def enrol(self, name: str, ahead: int) -> None:
@@ -123,8 +140,8 @@ class SeasonMachine(RuleBasedStateMachine):
             self.model.enrol(name, year)
             self.app.dues.enrol([self.ids[name]], year)
 
-    @rule(name=NAMES, ahead=SEASONS_AHEAD, in_full=st.booleans())
-    def pay(self, name: str, ahead: int, in_full: bool) -> None:
+    @rule(name=NAMES, ahead=SEASONS_AHEAD, in_full=st.booleans(), is_cheque=st.booleans())
+    def pay(self, name: str, ahead: int, in_full: bool, is_cheque: bool) -> None:
         year = self.model.year + ahead
         trial = deepcopy(self.model)
         planned = trial.enrol(name, year)
@@ -134,13 +151,86 @@ class SeasonMachine(RuleBasedStateMachine):
         with self.action(adds_enrolments=True):
             bill = self.model.enrol(name, year)
             amount = balance if in_full else min(balance, 10)
-            bill.paid += amount
-            bill.payers |= {name}
-            self.app.dues.record_payment(
-                RecordPayment(
-                    party_id=self.ids[name], paid_on=self.app.today, amount=Decimal(amount), year=year, is_another=True
-                )
+            command = RecordPayment(
+                party_id=self.ids[name],
+                paid_on=self.app.today,
+                amount=Decimal(amount),
+                method=PaymentMethod.CHEQUE if is_cheque else PaymentMethod.TRANSFER,
+                year=year,
+                is_another=True,
             )
+            payment_id = self.app.dues.record_payment(command)
+            bill.payments.append(ModelPayment(payment_id, name, amount, is_cheque))
+        if is_cheque:
+            self.app.dues.create_deposit_slip([payment_id])
+            self.before_last_action = None
+
+    @rule(name=NAMES, ahead=SEASONS_AHEAD)
+    def bounce_or_refund(self, name: str, ahead: int) -> None:
+        bill = self.model.find_bill(name, self.model.year + ahead)
+        if bill is None or not bill.payments or bill.payments[-1].id is None:
+            return
+        with self.action():
+            payment = bill.payments.pop()
+            (row,) = self.app.dues.payments(ids=[payment.id])
+            ending = PaymentReversal.BOUNCED if payment.is_cheque else PaymentReversal.REFUNDED
+            self.app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Retour", ending=ending))
+
+    @rule(name=NAMES, ahead=SEASONS_AHEAD, gift=st.sampled_from([5, 0]))
+    def import_order(self, name: str, ahead: int, gift: int) -> None:
+        year = self.model.year + ahead
+        record = self.model.records[name]
+        planned = deepcopy(self.model).enrol(name, year)
+        if planned.paid or planned.members != {name: record}:
+            return
+        with self.action(adds_enrolments=True):
+            bill = self.model.enrol(name, year)
+            amount = self.model.price(bill)
+            bill.payments.append(ModelPayment(None, name, amount))
+            self.model.gifts[self.model.year] += gift
+            self.model.online += amount + gift
+            members = [OrderedMember(name, record.rate, amount)]
+            self.orders.append(SampleOrder(501 + len(self.orders), self.app.today, name, members, gift))
+            for _twice in range(2):
+                import_members_list(self.app, build_members_list(self.orders[-1]), year=year)
+        self.before_last_action = None
+
+    @precondition(lambda self: self.orders)
+    @rule()
+    def import_payments_of_all_orders(self) -> None:
+        bank = self.app.service(BankService)
+        with self.action():
+            bank.import_file(build_payments_list(*self.orders))
+        assert not bank.unmatched_lines()
+        self.before_last_action = None
+
+    @rule()
+    def import_statement(self) -> None:
+        """Import the earlier lines again, with a bank charge and the payout of what waits online."""
+        day = f"{self.app.today:%d/%m/%Y}"
+        self.bank_lines.append(f"{day};FRAIS TENUE DE COMPTE {len(self.bank_lines)};2,00;")
+        self.model.fees[self.model.year] += 2
+        if self.model.online:
+            self.bank_lines.append(f"{day};VIR SEPA HELLOASSO {len(self.bank_lines)};;{self.model.online},00")
+            self.model.online = 0
+        with self.action():
+            accept_first_proposals(self.app, *import_bank_lines(self.app, *self.bank_lines))
+        self.before_last_action = None
+
+    @precondition(lambda self: self.model.year > max(self.locked_figures, default=2025) + 1)
+    @rule()
+    def lock_last_year(self) -> None:
+        year = self.model.year - 1
+        self.locked_figures[year] = read_report_figures(self.app, year)
+        self.app.closing.lock(date(self.model.year, 8, 31))
+        self.compare_report_with_fec()
+
+    @rule()
+    def compare_report_with_fec(self) -> None:
+        # An export is itself an action, so as an invariant it would leave nothing else to undo.
+        for year in (*self.locked_figures, self.model.year):
+            assert read_fec_figures(self.app, year, self.folder) == read_report_figures(self.app, year)
+        self.before_last_action = None
 
     def change_record(self, name: str, agrees: bool, command: dict[str, Any], **values: Any) -> None:
         if replace(self.model.records[name], **values) == self.model.records[name]:
@@ -213,11 +303,10 @@ class SeasonMachine(RuleBasedStateMachine):
         with self.action():
             duplicate_id = add_person(self.app, f"{name}t", category_id=self.rate_ids["Enfant"])
             if has_paid and bill.paid < self.model.price(bill):
-                self.app.dues.record_payment(
+                payment_id = self.app.dues.record_payment(
                     RecordPayment(party_id=duplicate_id, paid_on=self.app.today, amount=Decimal(1))
                 )
-                bill.paid += 1
-                bill.payers |= {name}
+                bill.payments.append(ModelPayment(payment_id, name, 1))
             kept_id = self.ids[name]
             self.app.merge.merge(MergeRecords(kept_id=kept_id, absorbed_id=duplicate_id, sources={"name": kept_id}))
         self.before_last_action = None
@@ -248,8 +337,21 @@ class SeasonMachine(RuleBasedStateMachine):
             earlier=Decimal(sum(model.price(bill) - bill.paid for bill in model.bills if bill.year < model.year)),
             to_renew={name for name in model.records if model.find_bill(name, model.year) is None},
         )
-        report = self.app.ledger.report(model.year)
-        assert (report.income, report.advance_dues) == (received, model.sum_season(model.year + 1)[1])
+
+    @invariant()
+    def check_money(self) -> None:
+        model = self.model
+        assert sum(account.balance for account in self.app.ledger.accounts()) == model.sum_money()
+        assert read_report_figures(self.app, model.year) == YearFigures(
+            income=model.sum_season(model.year)[1] + model.gifts[model.year],
+            expenses=model.fees[model.year],
+            advance=model.sum_season(model.year + 1)[1],
+            bank=model.sum_money() - model.online,
+            cash=0,
+            online=model.online,
+        )
+        for year, figures in self.locked_figures.items():
+            assert read_report_figures(self.app, year) == figures
 
 
 @pytest.mark.slow

@@ -1,5 +1,6 @@
 """Model a club's seasons independently of the program, for comparison. Households are couples of the same surname."""
 
+from collections import Counter
 from copy import deepcopy
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -22,12 +23,29 @@ class Choices:
     percent: int = 0
 
 
+@dataclass(frozen=True)
+class ModelPayment:
+    """Hold a payment; one that came from an order has no ``id``."""
+
+    id: int | None
+    name: str
+    amount: int
+    is_cheque: bool = False
+
+
 @dataclass
 class Bill:
     year: int
     members: dict[str, Choices]  # the holder first
-    paid: int = 0
-    payers: frozenset[str] = frozenset()
+    payments: list[ModelPayment] = field(default_factory=list)
+
+    @property
+    def paid(self) -> int:
+        return sum(payment.amount for payment in self.payments)
+
+    @property
+    def payers(self) -> set[str]:
+        return {payment.name for payment in self.payments}
 
 
 @dataclass
@@ -37,6 +55,13 @@ class SeasonModel:
     records: dict[str, Choices] = field(default_factory=dict)
     living_together: set[str] = field(default_factory=set)
     bills: list[Bill] = field(default_factory=list)
+    gifts: Counter[int] = field(default_factory=Counter)  # by year
+    fees: Counter[int] = field(default_factory=Counter)
+    online: int = 0  # not yet paid out
+
+    def sum_money(self) -> int:
+        """Return what all the accounts must hold together."""
+        return sum(bill.paid for bill in self.bills) + self.gifts.total() - self.fees.total()
 
     def get_prices(self, year: int) -> dict[str, int]:
         return self.prices[max(first for first in self.prices if first <= year)]
@@ -108,8 +133,7 @@ class SeasonModel:
         if shares and len(bills) == 2:
             kept, other = sorted(bills, key=lambda bill: not bill.paid)
             kept.members |= other.members
-            kept.paid += other.paid
-            kept.payers |= other.payers
+            kept.payments += other.payments
             other.members = {}
         elif not shares and len(bills[0].members) == 2:
             bill = bills[0]

@@ -1,29 +1,35 @@
-"""Play a music school's dues over three seasons, reopening its file on each date. Figures were worked out by hand."""
+"""Play a music school's money over three seasons, reopening its file on each date. Figures were worked out by hand."""
 
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, datetime
 from decimal import Decimal
+from io import BytesIO
 from pathlib import Path
 from typing import Any
 
 import pytest
+from pypdf import PdfReader
 
 from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
-from secretariat.features.dues.commands import CancelPayment, RecordPayment, StartSeason
+from secretariat.features.bank.service import BankService
+from secretariat.features.dues.commands import CancelPayment, Cheque, RecordPayment, StartSeason
 from secretariat.features.dues.rules import DuesStatus, Prorata
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
-from secretariat.features.ledger.commands import SaveAccount
-from secretariat.features.ledger.rules import ZERO, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.commands import SaveAccount, SaveTransaction, SplitDraft
+from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import BulkChange, ChangeState
 from secretariat.features.members.importing.rows import ImportAnswers
 from secretariat.features.members.rules import State
 from tests.helpers.club import create_club
-from tests.helpers.families import add_person
+from tests.helpers.services.accounting_sample import add_invoicing_details
+from tests.helpers.services.bank_sample import accept_first_proposals, import_into_account
+from tests.helpers.services.books import YearFigures, read_fec_figures, read_report_figures
 from tests.helpers.services.duplicates_sample import merge
+from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
 from tests.helpers.services.season_screens import check_screens_agree, read_report_dues
 
 FIRST_LIST = """Prénom;Nom;Date de naissance;Foyer;Tarif;Activités;Réduction;E-mail
@@ -36,11 +42,21 @@ Denis;Costa;;Costa;Famille;Chorale;;
 Emma;Duval;07/02/2009;;Enfant;Piano;;duval@example.org
 Farid;Faure;;;Adulte;;;faure@example.org
 """
-JUNE_ORDERS = """Prénom;Nom;Tarif;Montant payé;Date de paiement
-Léo;Aubert;Enfant;202,00;20/06/2027
-Zoé;Aubert;Enfant;181,80;20/06/2027
-"""
-SEPTEMBER_ORDERS = JUNE_ORDERS + "Hana;Henry;Adulte;65,00;26/08/2027\n"
+MARCH_ORDER = SampleOrder(501, date(2027, 3, 10), "Gaël Girard", [OrderedMember("Gaël Girard", "Adulte", 30)], gift=10)
+JUNE_ORDER = SampleOrder(
+    601,
+    date(2027, 6, 20),
+    "Alice Aubert",
+    [
+        OrderedMember("Léo Aubert", "Enfant", 42, {"Piano": 160}),
+        OrderedMember("Zoé Aubert", "Enfant", 42, {"Piano": 160}, promo="20.20"),
+    ],
+)
+AUGUST_ORDER = SampleOrder(602, date(2027, 8, 26), "Hana Henry", [OrderedMember("Hana Henry", "Adulte", 65)])
+FIGURES = {
+    2026: YearFigures(*map(Decimal, ("811", "300", "673.80", "1989.80", "130", "65"))),
+    2027: YearFigures(*map(Decimal, ("853.80", "320", "0", "1829.80", "215", "0"))),
+}
 CHEQUE = PaymentMethod.CHEQUE
 CASH = PaymentMethod.CASH
 
@@ -51,6 +67,8 @@ class School:
     def __init__(self, target: str, folder: Path) -> None:
         self._target = target
         self._folder = folder
+        self._statement = "Date;Libellé;Montant;Solde\n"
+        self._bank_balance = Decimal(1000)
         self.app = self._open("2026-09-01")
 
     def _open(self, day: str) -> Application:
@@ -75,10 +93,10 @@ class School:
             BulkChange(party_ids=(self.find(first_name),), category_id=self.find_rate("Adulte"))
         )
 
-    def import_list(self, text: str, year: int | None = None) -> None:
+    def import_list(self, text: str) -> None:
         file = self._folder / "list.csv"
         file.write_text(text, "utf-8")
-        self.app.imports.import_file(file, records_dues=True, answers=ImportAnswers(year=year, accepts_all=True))
+        self.app.imports.import_file(file, records_dues=True, answers=ImportAnswers(accepts_all=True))
 
     def pay(self, first_name: str, amount: int, **values: Any) -> int:
         payment = RecordPayment(
@@ -89,7 +107,32 @@ class School:
     def deposit(self, day: str) -> Decimal:
         cheques = self.reopen(day).dues.undeposited_cheques()
         self.app.dues.create_deposit_slip(cheques.ids)
+        self.read_bank_line(day, "REMISE CHEQUES", cheques.total)
         return cheques.total
+
+    def read_bank_line(self, day: str, text: str, amount: Decimal | int | str) -> None:
+        """Import the statement with one more line, accept the first proposal, and compare the bank's balance."""
+        app = self.reopen(day)
+        self._bank_balance += Decimal(amount)
+        line = f"{app.today:%d/%m/%Y};{text};{Decimal(amount):.2f};{self._bank_balance:.2f}\n"
+        self._statement += line.replace(".", ",")
+        import_into_account(app, self._statement.encode(), "releve.csv")
+        bank = app.service(BankService)
+        (row,) = bank.unmatched_lines()
+        accept_first_proposals(app, row)
+        reconciliation = bank.detail().accounts[0].reconciliation
+        assert reconciliation.book_balance == self._bank_balance
+        assert (reconciliation.difference, reconciliation.outstanding) == (0, ())
+
+    def pay_rent(self, day: str, amount: int) -> None:
+        app = self.reopen(day)
+        category = next(row for row in app.ledger.categories() if row.key is CategoryKey.RENT)
+        splits = (SplitDraft(Decimal(-amount), category_id=category.id),)
+        app.ledger.save_transaction(SaveTransaction(paid_on=app.today, splits=splits, description="Loyer"))
+        self.read_bank_line(day, "VIR SEPA LOYER SALLE", -amount)
+
+    def get_balance(self, name: str) -> Decimal:
+        return next(account.balance for account in self.app.ledger.accounts() if account.name == name)
 
     def list_asked(self, year: int) -> dict[str, Decimal]:
         return {row.name.split()[0]: row.asked for row in self.app.dues.season_list(year).rows if row.is_enrolled}
@@ -121,7 +164,7 @@ def school(target: str, tmp_path: Path) -> Iterator[School]:
 
 
 @pytest.mark.both_databases
-def test_three_seasons_give_the_figures_worked_out_by_hand(school: School) -> None:
+def test_three_seasons_give_the_figures_worked_out_by_hand(school: School, tmp_path: Path) -> None:
     play_first_season(school)
     renew_in_june(school)
     play_second_season(school)
@@ -134,17 +177,25 @@ def test_three_seasons_give_the_figures_worked_out_by_hand(school: School) -> No
     assert app.dues.dues_status(school.find("Zoé")).renewal == Decimal("181.80")
     others = {row.name for row in app.overview.rows()} - {"Denis Costa", "Farid Faure"}
     check_screens_agree(app, asked=Decimal(95), received=Decimal(95), earlier=Decimal(45), to_renew=others)
-    for year, asked, received, advance in ((2026, "861", "801", "673.80"), (2027, "898.80", "853.80", "0")):
+    for year, asked, received, gifts in ((2026, "861", "801", 10), (2027, "898.80", "853.80", 0)):
         assert read_report_dues(app, year) == (Decimal(asked), Decimal(received))
         assert app.dues.season_list(year).totals.received == Decimal(received)
         report = app.ledger.report(year)
-        assert (report.income, report.advance_dues) == (Decimal(received), Decimal(advance))
+        assert sum(row.amount for row in report.categories if row.key is CategoryKey.GIFTS) == gifts
+        assert read_report_figures(app, year) == FIGURES[year]
+        assert read_fec_figures(app, year, tmp_path) == FIGURES[year]
+    assert [app.ledger.report(year).result for year in FIGURES] == [511, Decimal("533.80")]
 
 
 def play_first_season(school: School) -> None:
     prices = build_prices(2026, 60, 40, 100, 150)
     create_club(school.app, prices.rates)
     school.app.dues.start_season(replace(prices, late_joining=LateJoining(Prorata.FROM_DATE, 50, date(2027, 3, 1))))
+    add_invoicing_details(school.app)  # a FEC is named after the SIREN
+    school.app.association.set_feature_enabled("bank", True)
+    school.app.ledger.save_account(
+        SaveAccount(name="Banque", opening_balance=Decimal(1000), opened_on=school.app.today)
+    )
 
     app = school.reopen("2026-09-10")
     school.import_list(FIRST_LIST)
@@ -155,26 +206,41 @@ def play_first_season(school: School) -> None:
     check_screens_agree(app, asked=Decimal(831), received=ZERO, earlier=ZERO, to_renew=set())
 
     app = school.reopen("2026-09-12")
-    auberts = {due.id: due.balance for due in app.dues.debts() if "Aubert" in due.name}
-    school.pay("Alice", 451, method=CHEQUE, allocation=auberts)
+    auberts = [school.find(name) for name in ("Léo", "Zoé", "Alice")]
+    app.dues.mark_paid(auberts, CHEQUE, app.today, single_payment=True)
     school.pay("Carla", 130, method=CASH)
 
     app = school.reopen("2026-09-15")
-    school.pay("Emma", 50)
-    school.pay("Emma", 70, method=CHEQUE, cheque_number="1", deposit_from=date(2026, 10, 1))
-    school.pay("Emma", 70, method=CHEQUE, cheque_number="2", deposit_from=date(2027, 1, 5))
+    vouchers_id = app.ledger.save_account(SaveAccount(name="Chèques-vacances", kind=AccountKind.VOUCHERS))
+    school.pay("Emma", 50, method=PaymentMethod.VOUCHER, account_id=vouchers_id)
+    cheques = (Cheque(Decimal(70), "1", date(2026, 10, 1)), Cheque(Decimal(70), "2", date(2027, 1, 5)))
+    school.pay("Emma", 140, method=CHEQUE, cheques=cheques)
+    assert [row.name for row in app.overview.rows() if row.standing is DuesStatus.CHEQUES_HELD] == ["Emma Duval"]
     assert [row.name for row in app.dues.debts_detail().list_debtors_to_remind(is_notice=False)] == ["Farid Faure"]
-    emma = next(row for row in app.overview.rows() if row.first_name == "Emma")
-    assert (emma.standing, emma.is_unpaid, emma.balance) == (DuesStatus.CHEQUES_HELD, False, 0)
-    season = app.dues.season_list()
-    assert [row.id for row in season.rows if row.is_covered_by_cheques] == [emma.id]
-    assert (season.totals.owed, season.totals.figures.held) == (60, 140)
-    assert [school.deposit(day) for day in ("2026-09-20", "2026-10-01", "2027-01-05")] == [451, 70, 70]
 
-    app = school.reopen("2027-03-10")
-    add_person(app, "Gaël Girard", category_id=school.find_rate("Adulte"), joined_on=app.today)
-    assert school.list_debts() == {"Farid": 60, "Gaël": 30}
-    school.pay("Gaël", 30, method=PaymentMethod.CARD)
+    assert school.deposit("2026-09-20") == 451
+    (slip,) = school.app.dues.deposit_slips()
+    document = BytesIO()
+    school.app.dues.write_deposit_slip(slip.id, document)
+    text = PdfReader(document).pages[0].extract_text()
+    assert slip.cheque_count == 1
+    assert "Alice Aubert" in text
+    assert school.deposit("2026-10-01") == 70
+
+    income = school.app.ledger.report().income
+    assert school.get_balance("Chèques-vacances") == 50
+    school.read_bank_line("2026-11-10", "VIR SEPA ANCV", 50)
+    assert school.get_balance("Chèques-vacances") == 0
+    assert school.app.ledger.report().income == income
+    school.pay_rent("2026-12-01", 300)
+    assert school.deposit("2027-01-05") == 70
+
+    import_members_list(school.reopen("2027-03-10"), build_members_list(MARCH_ORDER))
+    assert school.list_asked(2026)["Gaël"] == 30
+    assert school.list_debts() == {"Farid": 60}
+    assert school.get_balance("HelloAsso") == 40
+    school.read_bank_line("2027-04-10", "VIR SEPA HELLOASSO", 40)
+    assert school.get_balance("HelloAsso") == 0
 
 
 def renew_in_june(school: School) -> None:
@@ -190,19 +256,20 @@ def renew_in_june(school: School) -> None:
     assert [(due.category, due.called, due.paid) for due in dues] == [("Adulte", 225, 225), ("Enfant", 190, 190)]
     assert school.deposit("2027-06-20") == 225
 
-    school.reopen("2027-06-25")
-    school.import_list(JUNE_ORDERS, 2027)
+    import_members_list(school.reopen("2027-06-25"), build_members_list(JUNE_ORDER), year=2027)
     assert school.list_asked(2027) == {"Emma": 225, "Léo": 202, "Zoé": Decimal("181.80")}
 
     app = school.reopen("2027-06-28")
     app.members.remove_from_household(school.find("Denis"))
     check_screens_agree(app, asked=Decimal(861), received=Decimal(801), earlier=ZERO, to_renew=set())
+    school.read_bank_line("2027-07-10", "VIR SEPA HELLOASSO", "383.80")
 
 
 def play_second_season(school: School) -> None:
     app = school.reopen("2027-09-05")
-    school.import_list(SEPTEMBER_ORDERS)
+    import_members_list(app, build_members_list(JUNE_ORDER, AUGUST_ORDER))
     assert [due.year for due in app.dues.member_dues(school.find("Hana"))] == [2027]
+    school.read_bank_line("2027-09-10", "VIR SEPA HELLOASSO", 65)
 
     app = school.reopen("2027-09-20")
     assert school.list_asked(2027).keys() == {"Emma", "Léo", "Zoé", "Hana"}
@@ -217,6 +284,7 @@ def play_second_season(school: School) -> None:
     school.make_adult("Carla")
     cheque_id = school.pay("Carla", 65, method=CHEQUE)
     school.pay("Gaël", 20, method=CASH)
+    school.read_bank_line("2027-09-25", "VIR SEPA ALICE AUBERT", 95)
     assert school.deposit("2027-09-28") == 65
 
     app = school.reopen("2027-10-01")
@@ -229,10 +297,12 @@ def play_second_season(school: School) -> None:
     app.dues.cancel_payment(
         CancelPayment(id=cheque.id, version=cheque.version, reason="Sans provision", ending=PaymentReversal.BOUNCED)
     )
+    school.read_bank_line("2027-10-05", "CHEQUE IMPAYE", -65)
     assert school.list_debts() == {"Carla": 65, "Gaël": 45}
 
     school.reopen("2027-10-12")
     school.pay("Carla", 65, method=CASH)
+    school.pay_rent("2027-12-01", 320)
 
 
 def start_school(school: School, day: str = "2026-11-20") -> Application:
