@@ -366,7 +366,7 @@ def test_a_transfer_of_helloasso_asks_for_its_payments_and_ctrl_i_brings_them(
 ) -> None:
     app, asked = get_app(opened), []
     monkeypatch.setattr(opened.context, "ask_open", lambda _owner, title, *_kinds: asked.append(title))
-    import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR SEPA RECU HELLOASSO;;613,00")
+    import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR SEPA RECU HELLOASSO;;61300,00")  # more than it holds
     opened.go_to(BankLinesRoute())
     hands.wait(READ_MS)
     press(hands, "Return", "Ctrl+I")
