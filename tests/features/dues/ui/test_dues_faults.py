@@ -15,7 +15,8 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.routes import MembersRoute, PaymentsRoute, Route
 from secretariat.features.dues.commands import CallDues, CancelPayment, RecordPayment
 from secretariat.features.dues.routes import LateDuesRoute
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.commands import SaveAccount
+from secretariat.features.ledger.rules import AccountKind, PaymentMethod
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.screens import get_app
@@ -180,8 +181,10 @@ def test_what_is_done_every_day_has_a_button_in_sight(opened: MainWindow, hands:
 def test_the_filters_of_payments_are_whole_words_with_every_means(opened: MainWindow, hands: SimulatedUser) -> None:
     """DUES-17: « rement 29 », « hèque 11 »."""
     opened.resize(1366, 728)
+    voucher_id = get_app(opened).ledger.save_account(SaveAccount(name="Pass’Sport", kind=AccountKind.VOUCHERS))
     for euros, method in enumerate(PaymentMethod, start=1):
-        paid = pay(opened, euros, method=method)
+        account_id = voucher_id if method is PaymentMethod.VOUCHER else None
+        paid = pay(opened, euros, method=method, account_id=account_id)
     view = page_of(opened, hands, PaymentsRoute()).payments
     view.list.table.select_id(paid)
     hands.wait(200)

@@ -31,13 +31,16 @@ from secretariat.features.dues.ui.campaign_actions import RequestDuesDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.commands import SaveAccount
+from secretariat.features.ledger.rules import AccountKind, PaymentMethod
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.members.commands import EditMember
 from secretariat.ui.context import make_context
 from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.list_export import build_exportable_list
 from secretariat.ui.theme import Theme
 from tests.helpers.services.dues_sample import add_member, build_dues_call, prepare, prepare_with_dues, save_scale
+from tests.helpers.services.invoices import settle
 from tests.helpers.services.other_debts import add_sale
 from tests.helpers.ui.dues_page import NOON, Screen
 from tests.helpers.ui.dues_page import app as app
@@ -262,10 +265,17 @@ def test_the_chips_of_the_payments_stay_whole_when_there_is_no_room_for_all(
     screen: Screen, app: Application, members: dict[str, int]
 ) -> None:
     """« Chèque 129 » was read as « Chèque 12 »."""
+    voucher_id = app.ledger.save_account(SaveAccount(name="Pass’Sport", kind=AccountKind.VOUCHERS))
     for method in PaymentMethod:
+        account_id = voucher_id if method is PaymentMethod.VOUCHER else None
         app.dues.record_payment(
             RecordPayment(
-                party_id=members["Nacelle"], paid_on=date(2027, 5, 1), amount=Decimal(1), method=method, is_another=True
+                party_id=members["Nacelle"],
+                paid_on=date(2027, 5, 1),
+                amount=Decimal(1),
+                method=method,
+                account_id=account_id,
+                is_another=True,
             )
         )
     screen.page.show_subtab("payments")
@@ -422,6 +432,7 @@ def test_the_name_of_the_member_gives_way_last(screen: Screen, app: Application,
     (due,) = app.dues.member_dues(members["Nacelle"])
     app.dues.set_due_follow_up(SetDueFollowUp(id=due.id, version=due.version, promised_on=date(2027, 9, 28)))
     table = screen.page.season.list.table
+    screen.page.edit_record()
     for width in (1366, 1280):
         screen.page.resize(width, 719)
         screen.settle()
@@ -604,6 +615,10 @@ def test_a_form_that_is_asked_for_right_after_its_row_stays(screen: Screen) -> N
 def test_an_invoice_number_finds_its_debt_and_leaves_the_dues(
     screen: Screen, app: Application, members: dict[str, int], in_batch: bool
 ) -> None:
+    address = {"street": "2 rue du Port", "postcode": "79000", "city": "Niort"}
+    settle(app, **address)
+    customer = app.members.member(members["Caillou"])
+    app.members.edit_member(EditMember(party_id=customer.id, version=customer.version, **address))
     sale_id = add_sale(app, "Formation", 80, party_id=members["Caillou"])
     app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(sale_id,), taxation=next(iter(Taxation))))
     if in_batch:
