@@ -233,3 +233,15 @@ def test_money_that_is_not_understood_is_reported(club: Club, written: str, inst
     report = import_members_list(club.app, content)
     assert "pas reconnu" in " ".join((*report.notes, *report.lines[0].warnings))
     assert club.figures() == {}
+
+
+def test_renewal_with_a_code_keeps_a_lasting_discount(club: Club) -> None:
+    listed = "Nom;Prénom;Tarif;Réduction\nPetit;Chloé;Enfant;10 %\nPetit;David;Enfant;\n"
+    import_members_list(club.app, listed.encode())
+    club.go_to(2027, 6, 25)
+    members = [CHLOE._replace(options={"Piano": 150}, promo=23), DAVID]
+    club.import_members(SampleOrder(601, date(2027, 6, 20), "Sophie Roux", members), year=2027)
+    assert club.dues(2026) == {"Chloé": (72, 0), "David": (80, 0)}
+    assert club.dues(2027) == {"Chloé": (207, 207), "David": (80, 80)}
+    with club.app.store.read() as unit:
+        assert [(discount.percent, discount.year) for discount in load_discounts(unit.session).values()] == [(10, None)]
