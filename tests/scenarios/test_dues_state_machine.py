@@ -172,6 +172,8 @@ class SeasonMachine(RuleBasedStateMachine):
             return
         with self.action():
             payment = bill.payments.pop()
+            if payment.is_cheque:
+                bill.bounced_payers.add(payment.name)
             (row,) = self.app.dues.payments(ids=[payment.id])
             ending = PaymentReversal.BOUNCED if payment.is_cheque else PaymentReversal.REFUNDED
             self.app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Retour", ending=ending))
@@ -181,7 +183,7 @@ class SeasonMachine(RuleBasedStateMachine):
         year = self.model.year + ahead
         record = self.model.records[name]
         planned = deepcopy(self.model).enrol(name, year)
-        if planned.paid or planned.members != {name: record}:
+        if planned.payers or planned.members != {name: record}:
             return
         with self.action(adds_enrolments=True):
             bill = self.model.enrol(name, year)
@@ -264,7 +266,7 @@ class SeasonMachine(RuleBasedStateMachine):
             else:
                 self.app.members.remove_from_household(self.ids[name])
 
-    @precondition(lambda self: not self.model.sum_season(self.model.year + 1)[1])
+    @precondition(lambda self: not any(bill.payers for bill in self.model.bills if bill.year > self.model.year))
     @rule()
     def open_next_season(self) -> None:
         year = self.model.year + 1

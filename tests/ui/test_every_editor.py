@@ -36,6 +36,7 @@ import secretariat.features.events.ui.event_settings
 import secretariat.features.events.ui.registration_and_ticket_forms
 import secretariat.features.gifts.ui.forms
 import secretariat.features.grants.ui.forms
+import secretariat.features.ledger.ui.shared.payment_means_picker
 import secretariat.features.mail.ui.outbox_actions
 import secretariat.features.mail.ui.template_list
 import secretariat.features.meetings.ui.decisions_view
@@ -1001,6 +1002,7 @@ BLIND = {
     ReceiptFile,
     (secretariat.features.accounts_tab.ui.accounts_and_categories, SaveAccount),
     (secretariat.features.accounts_tab.ui.transaction_forms, SaveFinanceCategory),
+    (secretariat.features.ledger.ui.shared.payment_means_picker, SaveAccount),
     AddAnnex,
     AddBlock,
     AddConsent,

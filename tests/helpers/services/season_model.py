@@ -38,6 +38,7 @@ class Bill:
     year: int
     members: dict[str, Choices]  # the holder first
     payments: list[ModelPayment] = field(default_factory=list)
+    bounced_payers: set[str] = field(default_factory=set)  # they agreed to the amount, so it stays protected
 
     @property
     def paid(self) -> int:
@@ -45,7 +46,7 @@ class Bill:
 
     @property
     def payers(self) -> set[str]:
-        return {payment.name for payment in self.payments}
+        return {payment.name for payment in self.payments} | self.bounced_payers
 
 
 @dataclass
@@ -116,8 +117,10 @@ class SeasonModel:
             if not values or choices.rate != own.members[name].rate:
                 self._regroup(after, is_together=name in self.living_together)
             pairs = list(zip(before, after, strict=False))
-            is_altered = any(old.paid and (not new.members or self.price(new) != self.price(old)) for old, new in pairs)
-            if is_altered or (own.paid and len(after) > len(before)):
+            is_altered = any(
+                old.payers and (not new.members or self.price(new) != self.price(old)) for old, new in pairs
+            )
+            if is_altered or (own.payers and len(after) > len(before)):
                 answers.append(agrees and all(bill.paid <= self.price(bill) for bill in after if bill.members))
                 if not answers[-1]:
                     continue
@@ -131,7 +134,7 @@ class SeasonModel:
         """Join a couple's bills, which empties one of them, or split theirs, which adds one."""
         shares = is_together and all(own.rate == FAMILY for bill in bills for own in bill.members.values())
         if shares and len(bills) == 2:
-            kept, other = sorted(bills, key=lambda bill: not bill.paid)
+            kept, other = sorted(bills, key=lambda bill: not bill.payers)
             kept.members |= other.members
             kept.payments += other.payments
             other.members = {}

@@ -49,8 +49,9 @@ def _add_claim_receipts_and_gift_natures() -> None:
 
 def _keep_locked_openings() -> None:
     """Mark the opening balances that a locked period may show before their date, so that its totals stay."""
-    column = sa.Column("shows_opening_early", sa.Boolean(), nullable=False, server_default=sa.false())
-    op.add_column("bank_account", column)
+    op.add_column(
+        "bank_account", sa.Column("shows_opening_early", sa.Boolean(), nullable=False, server_default=sa.false())
+    )
     op.execute(
         "UPDATE bank_account SET shows_opening_early = TRUE"
         " WHERE opened_on IS NOT NULL AND EXISTS (SELECT 1 FROM books_lock WHERE unlocked_on IS NULL)"
@@ -60,7 +61,7 @@ def _keep_locked_openings() -> None:
 def _add_event_costs_category() -> None:
     op.execute(
         'INSERT INTO finance_category (version, name, "key", kind, ledger_number, is_hidden)'
-        " VALUES (1, '', 'event_costs', 'expense', '604000', FALSE)"
+        " VALUES (1, '', 'event_costs', 'expense', '604000', FALSE) ON CONFLICT DO NOTHING"
     )
 
 

@@ -130,7 +130,8 @@ def load_matching_context(session: Session, since: date, today: date | None = No
     ).where(DepositSlip.booked_on >= early, is_unmatched())
     categories, accounts = load_counterparts(session)
     invoiced = select_invoiced(InvoiceItem.receivable_id, Invoice.number)
-    invoices, strangers = dict(session.execute(invoiced).all()), dict[str, MatchableMember]()
+    invoices: dict[int, str] = dict(session.execute(invoiced).all())
+    strangers: dict[str, MatchableMember] = {}
     receivables = list(_iter_receivables(session, categories, invoices, strangers))
     covers: dict[int, list[int]] = {}
     for due_id, party_id in session.execute(select_covered()):

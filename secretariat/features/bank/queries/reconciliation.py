@@ -85,7 +85,8 @@ def _reconcile(session: Session, account: Account, until: date) -> BankReconcili
 
 def _has_stated_opening(account: Account, statements: Sequence[StatementRow]) -> bool:
     """Return whether the bank or the user gave an opening balance, instead of its being worked out backwards."""
-    is_typed = (account.opened_on, account.opening_balance) not in map(find_opening_balance, statements)
+    opening = (account.opened_on, account.opening_balance)
+    is_typed = all(find_opening_balance(statement) != opening for statement in statements)
     return is_typed or any(statement.opening is not None for statement in statements)
 
 

@@ -465,7 +465,7 @@ def load_payer_accounts(
     labels = dict(session.execute(select(Campaign.year, Campaign.label)).all())
     banks: Mapping[Any, tuple[str, int]] = _load_last_banks(session, party_ids)
     paid_by: Mapping[Any, dict[str, int]] = _load_other_payers(session, party_ids)
-    invoices = dict(session.execute(select_invoiced(InvoiceItem.receivable_id, Invoice.number)).all())
+    invoices: dict[int, str] = dict(session.execute(select_invoiced(InvoiceItem.receivable_id, Invoice.number)).all())
     households: Mapping[Any, list[int]] = _load_households(session)
     adults = PayingAdults(session, party_ids)
     accounts = {}

@@ -29,7 +29,7 @@ def load_receivable_draft(session: Session, receivable_ids: Collection[int]) -> 
     The party id is 0 for a debtor who is not in the directory. Raises ``UserError`` if nothing is left to pay.
     """
     invoices = select_invoiced(Invoice.id, Invoice.party_id).where(InvoiceItem.receivable_id.in_(receivable_ids))
-    customer_ids = dict(session.execute(invoices).all())
+    customer_ids: dict[int, int | None] = dict(session.execute(invoices).all())
     items = select(InvoiceItem.receivable_id).where(InvoiceItem.invoice_id.in_(customer_ids))
     grant_ids = select(GrantReceivable.grant_id).where(GrantReceivable.id.in_(receivable_ids)).correlate(None)
     later_years = select(GrantReceivable.id).where(

@@ -29,7 +29,7 @@ from secretariat.features.dues.commands import (
 from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import DebtRow
 from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
-from secretariat.features.dues.text import format_payment_reversal
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS, format_payment_reversal
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
 from secretariat.features.ledger.rules import ZERO, PaymentMethod, PaymentReversal
 from secretariat.features.members.rows import PayerRow
@@ -219,7 +219,11 @@ def build_refund_form(payment: PaymentRow, currency_code: str, today: date, draf
     )
     form.add("refunded_on", _("Refunded on"), DateEdit(DateTense.PAST, today, today=lambda: today), 6, required=True)
     methods = (PaymentMethod.TRANSFER, PaymentMethod.CHEQUE, PaymentMethod.CARD, PaymentMethod.CASH)
-    form.add("method", pgettext("payment", "Means"), ComboField([(method, _(method.label)) for method in methods]))
+    form.add(
+        "method",
+        pgettext("payment", "Means"),
+        ComboField([(method, _(PAYMENT_METHOD_LABELS[method])) for method in methods]),
+    )
     sentence = _(
         "{name} has a credit of {credit} on payment {number}. Enter the amount refunded. The dues stay paid.",
         name=payment.name,
