@@ -1122,11 +1122,11 @@ def test_a_place_that_a_colleague_marked_paid_meanwhile_is_asked_about(opened: M
     app, answers = an_application(opened), [False, True]
     opened.context.ask = lambda *_given, **_more: answers.pop(0)
     actions, detail, _row = show_priced_registration(opened)
-    row = next(row for row in detail.registrations if row.left >= 10)
+    row = next(row for row in detail.registrations if row.left >= 15)
     actions.record_payment(row)
-    form = fill_payment(opened, "5")
+    form = fill_payment(opened, "10")
     event_tickets.pay(app, row, 5)
-    for more in (5, 10):
+    for more in (5, 15):
         form.submit()
         settle(opened)
         assert event_tickets.again(app, row).paid == row.paid + more

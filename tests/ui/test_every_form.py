@@ -106,7 +106,7 @@ MONEY_ELSEWHERE = {
     RateLine: "sent with the page that holds the rates",
     ChequeLine: "sent with the payment form",
     OtherMemberLine: "sent with the row of the pile",
-    PaymentForm: "test_payment_batch.py: double clicks and doubled keys",
+    PaymentForm: "test_payment_conventions.py, test_payment_batch.py and test_double_click_guard.py",
     PaymentBatchSummary: "compared with the pile",
     ProjectForms._build_money_edit: "in the forms of that file",
 }

@@ -221,6 +221,7 @@ class RecordPayment:
     receipt_path: Path | None = None
     cheques: tuple[Cheque, ...] = ()
     owed: Decimal | None = None
+    seen_balances: Mapping[int, Decimal] | None = None  # of places, sales and grants, when the form opened
     is_another: bool = False
 
     def __post_init__(self) -> None:

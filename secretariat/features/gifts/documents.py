@@ -10,7 +10,7 @@ from secretariat.core.amount_in_words import spell_amount
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money, format_short_date
 from secretariat.core.money import EUR
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text import format_means
 from secretariat.features.gifts.rows import TaxReceiptRow, find_signature
 from secretariat.features.ledger.rules import ZERO
 from secretariat.features.mail.correspondence import LetterCorrespondence
@@ -103,7 +103,7 @@ def _format_nature(receipt: TaxReceiptRow) -> str:
 
 def _build_mentions(receipt: TaxReceiptRow) -> tuple[LetterPart, ...]:
     issuer, donor = receipt.issuer, receipt.donor
-    methods = dict.fromkeys(_(PAYMENT_METHOD_LABELS[gift.method]) for gift in receipt.gifts if not gift.is_waived)
+    methods = dict.fromkeys(format_means(gift.method, gift.means_name) for gift in receipt.gifts if not gift.is_waived)
     identity = (donor.name, donor.legal_form, donor.siren and f"SIREN {donor.siren}", donor.address)
     lines = (
         (_("Beneficiary"), f"{issuer.name}, {issuer.address} ({issuer.identifier})"),

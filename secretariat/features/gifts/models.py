@@ -82,6 +82,7 @@ class TaxReceiptLine(Record):
     given_on: Mapped[date]
     amount: Mapped[Decimal] = mapped_column(Cents)
     method: Mapped[PaymentMethod] = mapped_column(EnumType(PaymentMethod))
+    means_name: Mapped[str] = mapped_column(default="")
     is_waived: Mapped[bool] = mapped_column(default=False)
     is_for_child: Mapped[bool] = mapped_column(default=False)
 

@@ -35,6 +35,7 @@ from secretariat.features.gifts.rows import (
 )
 from secretariat.features.gifts.rules import ReceiptNeed
 from secretariat.features.ledger.models import Receivable, Split, Transaction
+from secretariat.features.ledger.named_means import build_means_name
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import is_booked, original_payment_id, select_splits
 from secretariat.features.ledger.queries.payers import PayingAdults
@@ -66,20 +67,20 @@ def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey
     )
     category_id = func.coalesce(Split.category_id, Receivable.finance_category_id)
     query = (
-        select_splits(*keys, total)
+        select_splits(*keys, build_means_name(original), total)
         .outerjoin(Receivable, Receivable.id == Split.receivable_id)
         .join(original, original.id == original_payment_id())
         .outerjoin(Party, Party.id == original.party_id)
         .where(is_booked(), category_id == load_category_id(session, CategoryKey.GIFTS), *conditions)
         .where(Transaction.kind != TransactionKind.MEMO)
-        .group_by(*keys)
+        .group_by(*keys, original.account_id)
         .order_by(Transaction.booked_on, original.id)
     )
     by_payment: defaultdict[int, list[Gift]] = defaultdict(list)
     if not (rows := session.execute(query).all()):
         return {}
     adults = PayingAdults(session)
-    for id_, day, method, party_id, name, payer, kind, amount in rows:
+    for id_, day, method, party_id, name, payer, kind, means_name, amount in rows:
         parts, rest = by_payment[id_], amount
         while rest < 0 and parts:  # what goes back comes off the latest part
             last = parts.pop()
@@ -88,7 +89,17 @@ def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey
                 parts.append(last._replace(amount=rest))
         if amount > 0:
             is_waived = kind is TransactionKind.WAIVER
-            gift = Gift(id_, day, amount, method, party_id, name or payer, record_id=party_id, is_waived=is_waived)
+            gift = Gift(
+                id_,
+                day,
+                amount,
+                method,
+                party_id,
+                name or payer,
+                record_id=party_id,
+                is_waived=is_waived,
+                means_name=means_name,
+            )
             if adult := adults.find(party_id, day):
                 gift = gift._replace(party_id=adult.party_id, name=adult.name, is_for_child=True)
             parts.append(gift)
@@ -322,6 +333,7 @@ def _build_gift_row(
         name=row.name,
         amount=row.share,
         method=row.method,
+        means_name=row.account if row.method is PaymentMethod.VOUCHER else "",
         description="" if row.description == row.name else row.description,
         donor=donor,
         pending=gift,

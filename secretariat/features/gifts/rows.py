@@ -39,6 +39,7 @@ class Gift(NamedTuple):
     record_id: int | None = None
     is_for_child: bool = False
     is_waived: bool = False
+    means_name: str = ""
 
     @property
     def lacks_method(self) -> bool:
@@ -113,6 +114,7 @@ class GiftRow:
     name: str
     amount: Decimal
     method: PaymentMethod
+    means_name: str
     description: str
     donor: DonorRow | None
     pending: Gift | None

@@ -284,6 +284,7 @@ class Transaction(Record):
     cancel_reason: Mapped[str] = mapped_column(default="")
     ending: Mapped[PaymentReversal | None] = mapped_column(EnumType(PaymentReversal), default=None)
     booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
+    refunded_expense_id: Mapped[int | None] = mapped_column(Identifier, default=None)  # which may be deleted since
 
 
 class Payment(Transaction):

@@ -29,7 +29,11 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.queries.accounts import load_account_id_for, load_default_account_id
+from secretariat.features.ledger.queries.accounts import (
+    load_account_balances,
+    load_account_id_for,
+    load_default_account_id,
+)
 from secretariat.features.ledger.queries.allocations import (
     Allocation,
     check_not_refunded,
@@ -237,6 +241,9 @@ def reverse_payment(
         amount=-rest,
         method=payment.method,
     )
+    if ending is PaymentReversal.REFUNDED and _is_reimbursed_voucher(unit, payment, rest):
+        reversal.account_id = load_default_account_id(session)
+        reversal.method = PaymentMethod.TRANSFER
     return add_transaction(unit, reversal, _load_net_splits(unit, payment, sign=-1))
 
 
@@ -273,6 +280,20 @@ def refund_credit(
     unit.touch(payment)
     refund = Refund(payment_id=payment_id, account_id=account_id, paid_on=on, amount=-amount, method=method)
     return add_transaction(unit, refund, [SplitDraft(-amount)])
+
+
+def _is_reimbursed_voucher(unit: WriteUnit, payment: Payment, amount: Decimal) -> bool:
+    """Return whether a voucher has left its account. A reimbursement names none, so the oldest count as gone first."""
+    if payment.method is not PaymentMethod.VOUCHER:
+        return False
+    later = select(Transaction.amount).where(
+        Transaction.account_id == payment.account_id,
+        Transaction.amount > 0,
+        Transaction.cancelled_on.is_(None),
+        (Transaction.paid_on > payment.paid_on)
+        | ((Transaction.paid_on == payment.paid_on) & (Transaction.id > payment.id)),
+    )
+    return load_account_balances(unit.session)[payment.account_id] - sum(unit.session.scalars(later), ZERO) < amount
 
 
 def _load_holding_account_id(unit: WriteUnit, transaction: Transaction) -> int | None:

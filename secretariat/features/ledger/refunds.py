@@ -37,13 +37,22 @@ def refund_income(unit: WriteUnit, refund: Refund, split: SplitDraft) -> Refund:
     income_id = refund.payment_id or 0
     unit.session.execute(select(Transaction.id).where(Transaction.id == income_id).with_for_update())
     left = _load_amounts_left(unit.session, split.category_id, is_of_payments([income_id]))
-    check_refund_amount(unit.session, -split.amount, left.get(income_id, ZERO))
+    _check_refund_amount(unit.session, -split.amount, left.get(income_id, ZERO))
     unit.touch(unit.get(Transaction, income_id))
     refund.amount = split.amount
     return add_transaction(unit, refund, [split])
 
 
-def check_refund_amount(session: Session, amount: Decimal, limit: Decimal) -> None:
+def check_expense_refund(session: Session, expense_id: int, split: SplitDraft, corrected_id: int = 0) -> None:
+    """Raise ``ValidationError`` if, with this split, the refunds of an expense would add up to more than it."""
+    session.execute(select(Transaction.id).where(Transaction.id == expense_id).with_for_update())
+    others = select(Transaction.id).where(Transaction.refunded_expense_id == expense_id, Transaction.id != corrected_id)
+    amounts = _load_amounts_left(session, split.category_id, is_of_payments([expense_id, *session.scalars(others)]))
+    if expense_id in amounts:
+        _check_refund_amount(session, split.amount, max(-sum(amounts.values(), ZERO), ZERO))
+
+
+def _check_refund_amount(session: Session, amount: Decimal, limit: Decimal) -> None:
     if amount > limit:
         message = N_("The refund cannot be more than {amount}.")
         raise ValidationError({"amount": UserError(message, amount=format_money(limit, load_currency(session)))})

@@ -71,6 +71,7 @@ from secretariat.features.ledger.mutations import (
     reverse_payment,
 )
 from secretariat.features.ledger.queries.accounts import (
+    load_account_balances,
     load_account_id_for,
     load_account_rows,
     load_category_id,
@@ -83,7 +84,7 @@ from secretariat.features.ledger.queries.receivable_balances import load_amount_
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.queries.transactions import count_unbalanced_transactions, load_transaction_rows
 from secretariat.features.ledger.receiving import receive_money
-from secretariat.features.ledger.refunds import check_refund_amount, refund_income
+from secretariat.features.ledger.refunds import check_expense_refund, refund_income
 from secretariat.features.ledger.rows import TransactionFilter
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules import (
@@ -396,6 +397,9 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
     _check_not_overpaid(unit, command)
     if command.id is not None:
         transaction = _load_editable_transaction(unit, command.id, command.version)
+        if transaction.refunded_expense_id is not None:
+            for split in command.splits:
+                check_expense_refund(unit.session, transaction.refunded_expense_id, split, transaction.id)
     elif _needs_number(command):
         transaction = Payment()
     else:
@@ -451,9 +455,13 @@ def _record_refund(unit: WriteUnit, command: RecordRefund) -> Transaction:
     _check_date(command.refunded_on, load_today(unit), "refunded_on", earliest=original.booked_on)
     amount = _check_amount(unit, "amount", command.amount)
     split = SplitDraft(amount, category_id=parts[0].category_id, event_id=parts[0].event_id)
-    method = _REFUND_METHODS.get(unit.get(Account, command.account_id).kind, PaymentMethod.TRANSFER)
+    account = unit.get(Account, command.account_id)
+    method = _REFUND_METHODS.get(account.kind, PaymentMethod.TRANSFER)
     if parts[0].amount > 0:
-        if method is PaymentMethod.CHEQUE:
+        lacks_vouchers = (
+            account.kind is AccountKind.VOUCHERS and load_account_balances(unit.session)[account.id] < amount
+        )
+        if method is PaymentMethod.CHEQUE or lacks_vouchers:
             raise ValidationError({"account_id": UserError(N_("Choose the account from which the money was paid."))})
         refund = Refund(
             payment_id=original.payment_id or original.id,
@@ -463,7 +471,7 @@ def _record_refund(unit: WriteUnit, command: RecordRefund) -> Transaction:
         )
         return refund_income(unit, refund, split._replace(amount=-amount))
     # What a supplier pays back is money received like any other: its cheque goes on a slip, and may bounce.
-    check_refund_amount(unit.session, amount, -sum((part.amount for part in parts), ZERO))
+    check_expense_refund(unit.session, original.id, split)
     label = original.description if original.description != original.name else parts[0].destination
     payer = original.name or (label if method is PaymentMethod.CHEQUE else "")
     received = SaveTransaction(
@@ -477,7 +485,9 @@ def _record_refund(unit: WriteUnit, command: RecordRefund) -> Transaction:
         cheque_number=command.cheque_number if method is PaymentMethod.CHEQUE else "",
         is_another=command.is_another,
     )
-    return record_transaction(unit, received)
+    transaction = record_transaction(unit, received)
+    transaction.refunded_expense_id = original.id
+    return transaction
 
 
 def withdraw_transaction(unit: WriteUnit, values: Mapping[str, Any]) -> None:

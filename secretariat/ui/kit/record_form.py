@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import TextChoices, _, get_choice_labels
 from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.autocomplete import make_completer
@@ -162,6 +163,7 @@ def open_record_dialog(
     *,
     size: QSize,
     then: Callable[[int], object],
+    over: ModalDialog | None = None,
 ) -> FormDialog:
     """Show a form in a dialog. ``save`` runs in a worker thread; ``then`` receives the id that it returns."""
     saved_ids: list[int] = []
@@ -175,6 +177,7 @@ def open_record_dialog(
         send=lambda command: saved_ids.append(save(command)),
         then=lambda: saved_ids and then(saved_ids[-1]),
         draft_name=form.draft_name,
+        over=over,
     )
     dialog.begin({})
     form.focus(next(iter(form.fields)))

@@ -204,10 +204,13 @@ def test_money_that_looks_noted_is_noted_once_it_is_said_to_be_another(app: Appl
     pay(app, row, 40)
     with pytest.raises(DuplicatePaymentError, match="01/06/2027"):
         pay(app, row, 40, "cheque")
+    with pytest.raises(DuplicatePaymentError, match=r"de 90,00.€ à 50,00"):
+        pay(app, row, 90, seen_balances={row.receivable_id: row.left})
     assert pay(app, row, 40, paid_on=date(2027, 5, 2)).left == 10
     with pytest.raises(DuplicatePaymentError):
         pay(app, row, 40, paid_on=date(2027, 5, 3))
     assert pay(app, row, 40, is_another=True).left == 0
+    assert sum(payment.credit for payment in app.dues.payments()) == 30
     with pytest.raises(DuplicatePaymentError, match="90"):
         refund(app, row, 30, paid=row.paid)
     refund(app, row, 30)

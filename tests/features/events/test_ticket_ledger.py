@@ -13,7 +13,7 @@ from secretariat.features.events.commands import CreateEvent, PostponeEvent, Reg
 from secretariat.features.events.commands.tickets import EditRegistration
 from secretariat.features.events.rows import EventMoney
 from secretariat.features.events.rules import EventKind
-from secretariat.features.events.ui.shared.event_text import format_prices
+from secretariat.features.events.ui.shared.event_text import format_participant_subtitle, format_prices
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.mutations import add_transaction
@@ -168,3 +168,12 @@ def test_an_event_totals_what_its_filter_on_the_book_lists(app: Application) -> 
     assert "90,00 € à recevoir" in text
     assert text.endswith("résultat à ce jour -275,00 € · résultat prévu -185,00 €")
     assert sum(row.share for row in app.ledger.transactions(TransactionFilter(event_id=event_id))) == 145 - 420
+
+
+def test_held_cheques_are_not_asked_for_again(app: Application) -> None:
+    event_id = listed(app, "Luc Roy")[0]
+    (row,) = app.events.registrations(event_id)
+    for amount, text in ((40, "50,00\xa0€ à "), (50, "Chèques remis")):
+        row = pay(app, row, amount, "cheque", deposit_from=date(2027, 9, 1))
+        assert text in format_participant_subtitle(row, app.events.detail(event_id))
+    assert (row.paid, row.uncovered) == (0, 0)

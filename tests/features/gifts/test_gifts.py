@@ -25,6 +25,7 @@ from secretariat.features.gifts.service import GiftsService
 from secretariat.features.ledger.commands import (
     ReceiptFile,
     RecordRefund,
+    SaveAccount,
     SaveReceivable,
     SaveTransaction,
     SplitDraft,
@@ -362,3 +363,10 @@ def test_a_waived_claim_is_an_expense_and_a_gift_whose_receipt_says_so(app: Appl
     gifts.cancel_receipt(CancelTaxReceipt(id=receipt_id, reason="Erreur"))
     app.ledger.delete_transactions([waiver_id])
     assert [row.balance for row in app.ledger.receivables(ReceivableFilter())] == [-36]
+
+
+def test_a_named_means_is_listed_and_printed(app: Application, gifts: GiftsService) -> None:
+    means_id = app.ledger.save_account(SaveAccount(name="Bon CAF", kind=AccountKind.VOUCHERS))
+    gift_id = give(app, "50", method=PaymentMethod.VOUCHER, account_id=means_id)
+    assert [row.means_name for row in gifts.book().gifts] == ["Bon CAF"]
+    assert "Bon CAF" in read_receipt(gifts, issue(app, gift_id))

@@ -1,18 +1,21 @@
 """A means of payment that the association names waits in its own account until it is reimbursed."""
 
 from datetime import date
+from decimal import Decimal
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
+from secretariat.features.dues.commands import CancelPayment
 from secretariat.features.dues.text import format_payment_dates
-from secretariat.features.ledger.commands import SaveAccount
-from secretariat.features.ledger.rules import AccountKind, PaymentMethod
+from secretariat.features.ledger.commands import RecordRefund, SaveAccount, SaveTransaction, SplitDraft
+from secretariat.features.ledger.rules import AccountKind, PaymentMethod, PaymentReversal
 from secretariat.features.ledger.rules.means_names import is_same_means
 from tests.helpers.services.accounting_sample import YEAR, pay
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.dues_sample import prepare_with_dues
+from tests.helpers.services.gifts import give
 
 
 @pytest.mark.both_databases
@@ -36,3 +39,22 @@ def test_a_means_is_recognised_however_spelt_but_not_in_a_mixed_payment() -> Non
     assert is_same_means("Pass’Sport", "PASS SPORT")
     assert is_same_means("Bon CAF", "bon caf")
     assert not is_same_means("Pass’Sport", "chèque + pass sport")
+
+
+@pytest.mark.both_databases
+def test_a_reimbursed_voucher_is_refunded_from_the_bank_and_a_waiting_one_is_handed_back(app: Application) -> None:
+    prepare_with_dues(app)
+    means_id = app.ledger.save_account(SaveAccount(name="Bon CAF", kind=AccountKind.VOUCHERS))
+    first_id = give(app, "50", method=PaymentMethod.VOUCHER, account_id=means_id)
+    split = SplitDraft(Decimal(50), account_id=means_id)
+    app.ledger.save_transaction(SaveTransaction(paid_on=app.today, splits=(split,)))
+    refund = RecordRefund(transaction_id=first_id, amount=Decimal(50), refunded_on=app.today, account_id=means_id)
+    with pytest.raises(ValidationError):
+        app.ledger.record_refund(refund)
+    second_id = give(app, "60", method=PaymentMethod.VOUCHER, account_id=means_id)
+    for id_, balances in ((first_id, [60, 0]), (second_id, [0, 0])):
+        version = next(row.version for row in app.dues.payments() if row.id == id_)
+        app.dues.cancel_payment(
+            CancelPayment(id=id_, version=version, reason="Départ", ending=PaymentReversal.REFUNDED)
+        )
+        assert [app.closing.accounts(YEAR).net_amount(number) for number in ("5118", "512")] == balances

@@ -14,6 +14,8 @@ def upgrade() -> None:
     _add_report_comments()
     _add_online_orders()
     _add_invoice_items()
+    _add_receipt_means()
+    _add_refunded_expenses()
 
 
 def _add_invoice_items() -> None:
@@ -105,3 +107,11 @@ def _add_online_orders() -> None:
         sa.Column("is_recorded", sa.Boolean(), nullable=False),
         sqlite_autoincrement=True,
     )
+
+
+def _add_receipt_means() -> None:
+    op.add_column("tax_receipt_line", sa.Column("means_name", sa.String(), nullable=False, server_default=""))
+
+
+def _add_refunded_expenses() -> None:
+    op.add_column("payment", sa.Column("refunded_expense_id", sa.BigInteger().with_variant(sa.Integer(), "sqlite")))

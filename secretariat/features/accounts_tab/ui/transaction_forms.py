@@ -31,6 +31,7 @@ from secretariat.features.ledger.rows import ReceivableRow, TransactionFilter, T
 from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKind, PaymentMethod, ReceivableKind
 from secretariat.features.ledger.ui.shared.pickers import AccountComboBox, CategoryComboBox
 from secretariat.features.members.rows import PayerRow
+from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.kit.file_button import FileButton
 from secretariat.ui.kit.record_form import RecordForm, open_record_dialog
 from secretariat.ui.page_base import Page
@@ -174,7 +175,9 @@ class BookForm(RecordForm):
         ask_new_category(self.setting.page, kind, choose)
 
 
-def ask_new_category(page: Page, kind: CategoryKind, then: Callable[[int, str], object]) -> None:
+def ask_new_category(
+    page: Page, kind: CategoryKind, then: Callable[[int, str], object], over: ModalDialog | None = None
+) -> None:
     """Ask for the name of a category and add it; ``then`` receives its id and name."""
     form = RecordForm(page.context, f"new_category:{kind}", None)
     name = form.add_text("name", _("Name"), "", required=True)
@@ -186,6 +189,7 @@ def ask_new_category(page: Page, kind: CategoryKind, then: Callable[[int, str], 
         page.context.opened.ledger.save_category,
         size=QSize(480, 260),
         then=lambda category_id: then(category_id, name()),
+        over=over,
     )
 
 
@@ -295,7 +299,7 @@ class TransactionForm(BookForm):
         self.event_text = label(_("Event: {title}", title=event) if event else "", "small", wrap=True)
         self.add_widget(self.event_text)
         self.more = button(_("More options"), "link", on=self._expand)
-        self.split_button = button(_("Split between several categories"), "link", on=self._add_split)
+        self.split_button = button(_("Split between several categories"), "link", on=self.add_split)
         self.add_widget(wrap_layout(row(self.more, self.split_button, None)))
 
     def _expand(self) -> None:
@@ -303,7 +307,8 @@ class TransactionForm(BookForm):
         self.update_fields()
         self.focus(next(key for key in self._optional_keys if self.fields[key].isVisible()))
 
-    def _add_split(self) -> None:
+    def add_split(self) -> None:
+        self._is_expanded = True
         self._extra_count += 1
         self.update_fields()
         self.focus(self._extra_keys[self._extra_count - 1][0])
@@ -534,7 +539,7 @@ class RefundForm(BookForm):
         categories = {part.category_id: part.destination for part in parts}
         self.add_choice("category_id", _("Category"), parts[0].category_id, list(categories.items()))
         picker = self.add_account("account_id", _("Account"), None)
-        if picker.findData(original.account_id) >= 0:
+        if picker.findData(original.account_id) >= 0 and original.method is not PaymentMethod.VOUCHER:
             picker.set_value(original.account_id)
         self._cheques = self.book.find_account(AccountKind.CHEQUES)
         if original.amount < 0 and self._cheques is not None:

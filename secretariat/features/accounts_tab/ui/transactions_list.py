@@ -23,9 +23,10 @@ from secretariat.features.accounts_tab.ui.transaction_forms import (
     RefundForm,
     TransactionForm,
     TransferForm,
+    ask_new_category,
 )
 from secretariat.features.dues.routes import BouncedPaymentRoute, PaymentRoute, SendReceiptsRoute
-from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
+from secretariat.features.dues.ui.shared.payment_dialog import IncomeOptions, open_payment_form
 from secretariat.features.ledger.commands import SaveTransaction
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow, TransactionFilter, TransactionRow
@@ -379,7 +380,7 @@ class TransactionsList(BookList[BookLine]):
         edited: TransactionRow | None = None,
         settled: ReceivableRow | None = None,
         beside: BookList[ReceivableRow] | None = None,
-    ) -> None:
+    ) -> TransactionForm | TransferForm:
         """Open the form of an income, an expense or a transfer beside this list, or beside another."""
         form = TransferForm(setting, edited) if kind is None else TransactionForm(setting, kind, edited, settled)
         titles = {
@@ -403,6 +404,7 @@ class TransactionsList(BookList[BookLine]):
                 self.host.prepare_form(partial(self._start_next_expense, saved[1].account_id))
 
         (beside or self).pane.edit_beside(form, titles[kind], build_command, save, then=on_saved)
+        return form
 
     def _start_next_expense(self, account_id: int | None, setting: FormSetting) -> None:
         """Open an empty form on the same account, since receipts are entered by the pile."""
@@ -410,7 +412,7 @@ class TransactionsList(BookList[BookLine]):
             defaults = replace(setting.defaults, account_id=account_id)
             self.show_form(replace(setting, defaults=defaults), CategoryKind.EXPENSE)
 
-    def record_income(self) -> None:
+    def record_income(self, setting: FormSetting) -> None:
         """Open the payment form for other income, with the values of the list's filter."""
         open_payment_form(
             self,
@@ -422,6 +424,26 @@ class TransactionsList(BookList[BookLine]):
             account_id=self.filter.account_id,
             paid_on=self.last_date,
             then=self._show_new,
+            options=IncomeOptions(
+                events=setting.choices.events,
+                ask_new_category=partial(ask_new_category, setting.page, CategoryKind.INCOME),
+                split=self._split_income,
+            ),
+        )
+
+    def _split_income(self, transaction_id: int) -> None:
+        """Open an income that was just recorded, on a line for a second category."""
+        ledger = self.context.opened.ledger
+
+        def show(rows: Sequence[TransactionRow], setting: FormSetting) -> None:
+            if rows and isinstance(form := self.show_form(setting, CategoryKind.INCOME, rows[0]), TransactionForm):
+                form.add_split()
+
+        act(
+            self.context,
+            lambda _progress: ledger.transactions(TransactionFilter(ids=(transaction_id,))),
+            on_done=lambda rows: self.live.call_when_loaded(lambda: self.host.prepare_form(partial(show, rows))),
+            owner=self,
         )
 
     def _show_saved(self, saved: tuple[int, SaveTransaction]) -> None:

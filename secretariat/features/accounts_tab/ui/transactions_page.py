@@ -253,7 +253,7 @@ class TransactionsPage(Page):
             of_one_year = settled.balance if settled.kind is ReceivableKind.GRANT else None
             open_payment_form(self, self.context, receivable_id=settled.id, amount=of_one_year)
         else:
-            self.transactions.record_income()
+            self.prepare_form(self.transactions.record_income)
 
     @needs(Permission.MONEY)
     def ask_opening_balances(self) -> None:

@@ -358,6 +358,8 @@ class PaymentActions(BaseService):
         elif party_id is not None:
             first_ids = enrolment.choose_dues(party_id, command.amount, _load_debts(unit, party_id), command.year)
         charges = _load_debts(unit, party_id, command.payer, command.allocation or ())
+        if not command.is_another:
+            _check_not_paid_meanwhile(command, charges, name, currency)
         split = _split_checked(command, charges, first_ids, name, currency)
         split = split_around_held_cheques(unit, command, charges, split, currency, payment.id or 0)
         ids = _receive_cheques(unit, payment, cheques, _build_all_splits(unit, command, split))
@@ -619,6 +621,22 @@ def build_balance_changed_error(name: str, owed: Decimal, currency: Currency | s
         name=name,
         owed=format_money(owed, currency),
     )
+
+
+def _check_not_paid_meanwhile(command: RecordPayment, charges: Sequence[Charge], name: str, currency: Currency) -> None:
+    seen = {id_: balance for id_, balance in (command.seen_balances or {}).items() if id_ in (command.allocation or ())}
+    before = sum(seen.values(), ZERO)
+    owed = sum((charge.balance for charge in charges if charge.id in seen), ZERO)
+    if owed < before:
+        raise DuplicatePaymentError(
+            N_(
+                "The amount owed by {name} has just gone from {before} to {owed}. "
+                "Somebody may have recorded this payment."
+            ),
+            name=name,
+            before=format_money(before, currency),
+            owed=format_money(owed, currency),
+        )
 
 
 def _validate_payment(command: RecordPayment, currency: Currency, day: date) -> None:

@@ -70,6 +70,7 @@ class DebtChecklist(Panel):
         super().__init__("soft", margins=(12, 6, 12, 6), spacing=4, parent=parent)
         self._draft: PaymentDraft | None = None
         self._lines: list[_AllocationLine] = []
+        self._pending_choices: dict[int, bool] = {}
         self._balance_header = label(_("Balance after"), "small")
         self.add(row(label(_("Allocated to"), "small"), None, self._balance_header))
         self._box = column(spacing=0)
@@ -81,11 +82,8 @@ class DebtChecklist(Panel):
     def set_draft(self, draft: PaymentDraft | None) -> None:
         """Show a member's open dues, or hide the card for None; what the user ticked or unticked stays so."""
         is_same_payer = self._draft is not None and draft is not None and self._draft.party_id == draft.party_id
-        choices = {
-            line.due.charge.id: line.box.isChecked()
-            for line in self._lines
-            if is_same_payer and line.box.isChecked() != line.due.is_proposed
-        }
+        choices = self.get_choices() if is_same_payer else self._pending_choices
+        self._pending_choices = {}
         self._draft = draft
         clear_layout(self._box)
         if draft is None:
@@ -108,6 +106,18 @@ class DebtChecklist(Panel):
         self.hint_label.setText(hint)
         self.hint_label.setVisible(bool(hint))
         self._balance_header.setVisible(bool(debts))
+
+    def get_choices(self) -> dict[int, bool]:
+        """Return the ticks that the user changed, by debt id."""
+        changed = (line for line in self._lines if line.box.isChecked() != line.due.is_proposed)
+        return self._pending_choices | {line.due.charge.id: line.box.isChecked() for line in changed}
+
+    def set_choices(self, choices: dict[int, bool]) -> None:
+        """Tick or untick debts, now or once they are loaded."""
+        if self._draft is None:
+            self._pending_choices = choices
+        for line in self._lines:
+            line.box.setChecked(choices.get(line.due.charge.id, line.due.is_proposed))
 
     def _list_ticked(self) -> list[OpenDue]:
         """List the ticked dues. Each season to renew comes net of the same credit, which only the first can use."""

@@ -190,6 +190,11 @@ class PayerNameEdit(QLineEdit):
         self.setText(choice.display_text if choice is not None else text)
         self.setCursorPosition(0)
 
+    def selectAll(self) -> None:
+        """Select backwards, so that a long name shows its start."""
+        self.end(False)
+        self.home(True)
+
     def accept_suggestion(self) -> bool:
         """Choose the highlighted suggestion; return False if none is highlighted."""
         index = self.proposals.currentRow()
@@ -310,9 +315,11 @@ class PayerNameEdit(QLineEdit):
         return super().focusNextPrevChild(is_next)
 
     def focusOutEvent(self, event: QFocusEvent) -> None:
-        """Close the suggestions."""
+        """Close the suggestions, and show the start of the name when another field takes over."""
         self._close_popup()
         super().focusOutEvent(event)
+        if event.reason() not in (Qt.FocusReason.ActiveWindowFocusReason, Qt.FocusReason.PopupFocusReason):
+            self.home(False)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Open or move through the suggestions with Up and Down, and close them on Escape."""

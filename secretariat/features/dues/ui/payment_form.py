@@ -171,9 +171,11 @@ class PaymentForm(CardPanel):
         self.see_duplicate_link.hide()
         self.also_owed.add_action(self.add_owed_link)
         self.income.closed.connect(lambda: self._close_line(self.income))
-        self.income.category.activated.connect(self._on_edited)
+        for choice in (self.income.category, self.income.event_choice, self.account):
+            choice.activated.connect(self._on_edited)
+        self.income.receipt.value_changed.connect(self._on_edited)
         self.income.is_whole.clicked.connect(self._on_edited)
-        for other_control in (self.income.category, self.income.is_whole, self.account):
+        for other_control in (self.income.category, self.income.event_choice, self.income.is_whole, self.account):
             other_control.installEventFilter(self)
         self.add(top, self.debts, self.also_owed, self.household, self._lines, self.income)
         self.add(self.later, self.cheques, self.strip, self._links)
@@ -194,7 +196,7 @@ class PaymentForm(CardPanel):
 
     def _add_housemates(self) -> None:
         for member, _expected in self.read_entry().list_owing_housemates(self.cache):
-            other = next((other for other in self.others if other.is_blank), None) or self._add_other_line()
+            other = next((other for other in self.others if other.is_blank), None) or self.add_other_line()
             other.name.set_choice(member)
             self._on_other_member_chosen(other)
         self.focus(self._get_next_field(self.amount))
@@ -290,37 +292,12 @@ class PaymentForm(CardPanel):
             is_whole=not self.income.isHidden() and self.income.is_whole.isChecked(),
             description=self.income.description.text(),
             receipt_path=Path(path) if (path := self.income.receipt.value()) else None,
+            event_id=self.income.event_choice.value(),
             cheques=self.cheques.value(),
             ticked=self.debts.value(),
             account_id=self.method.account_id() or self.account.value(),
             others=tuple((other.name.choice, other.part.value() or ZERO) for other in self.others if other.name.choice),
         )
-
-    def read_input(self) -> dict[str, str]:
-        """Return the main fields as a draft; it is empty until the user has typed in one."""
-        typed = {key: control.text() for key, control in self._get_draft_fields().items() if control.text()}
-        if not self.has_typed_amount:
-            typed.pop("amount", None)
-        if typed.keys() <= {"paid_on"}:
-            return {}
-        return typed | {"method": self.method.value().value}
-
-    def restore_input(self, draft: Mapping[str, str]) -> None:
-        self.method.set_value(draft.get("method"))
-        for key, control in self._get_draft_fields().items():
-            control.setText(draft.get(key, control.text()))
-        self.later.setVisible(bool(self.later.day.text()))
-        self.update_hints()
-
-    def _get_draft_fields(self) -> dict[str, QLineEdit]:
-        return {
-            "amount": self.amount,
-            "paid_on": self.paid_on,
-            "cheque_number": self.number,
-            "bank": self.bank,
-            "reference": self.reference,
-            "deposit_from": self.later.day,
-        }
 
     def show_entry(self, entry: PaymentEntry) -> None:
         """Fill the row with a payment entry, possibly empty, and focus the name field."""
@@ -343,6 +320,7 @@ class PaymentForm(CardPanel):
         self.cheques.set_value(entry.cheques)
         self.income.setVisible(entry.is_whole or entry.category_id is not None)
         self.income.offer(self.cache.destinations.categories, entry.category_id)
+        self.income.set_event(entry.event_id)
         self.income.description.setText(entry.description)
         self.income.receipt.set_value(str(entry.receipt_path or ""))
         self.income.is_whole.setChecked(entry.is_whole)
@@ -354,7 +332,7 @@ class PaymentForm(CardPanel):
         for old_line in self.others[:]:
             self._remove_other_line(old_line)
         for member, part in entry.others:
-            other = self._add_other_line()
+            other = self.add_other_line()
             other.name.set_choice(member)
             other.part.set_value(part)
         self._on_edited()
@@ -385,6 +363,8 @@ class PaymentForm(CardPanel):
         self.debts.setVisible(entry.ticked is not None and not entry.is_whole)
         self.debts.show_split(split)
         self.income.field.set_state(*entry.get_income_hint(cache))
+        # The book edits one transaction at a time, and neither dues nor held cheques.
+        self.income.split_link.setVisible(entry.is_whole and not (entry.cheques or entry.kept_until))
         self.income.is_whole.setVisible(bool(entry.get_account(cache).dues))
         self.fields[self.name].set_state(*entry.get_payer_hint(cache))
         self.fields[self.amount].set_state(*entry.get_amount_hint(cache))
@@ -424,7 +404,7 @@ class PaymentForm(CardPanel):
         excess = entry.compute_excess(cache)
         is_undecided = bool(excess) and not entry.is_excess_kept(cache)
         if is_undecided and all(other.name.choice for other in self.others):
-            self._add_other_line().setProperty("unasked", True)
+            self.add_other_line().setProperty("unasked", True)
         for other in self.others[:]:
             if not is_undecided and other.is_blank and other.property("unasked") and not other.name.hasFocus():
                 self._remove_other_line(other)
@@ -469,7 +449,7 @@ class PaymentForm(CardPanel):
     def add_other_member(self) -> None:
         """Add or focus a line for another member whose dues this payment covers (Alt+A)."""
         self.focus(
-            (next((other for other in self.others if not other.name.choice), None) or self._add_other_line()).name
+            (next((other for other in self.others if not other.name.choice), None) or self.add_other_line()).name
         )
         self.update_hints()
 
@@ -658,7 +638,7 @@ class PaymentForm(CardPanel):
         """Reset the choice to keep credit, which applied to the previous amount."""
         self._base_entry = replace(self._base_entry, keeps_credit=False)
 
-    def _add_other_line(self) -> OtherMemberLine:
+    def add_other_line(self) -> OtherMemberLine:
         other = OtherMemberLine(self.cache, self._screen, self.name)
         before: QWidget = self.others[-1].gift if self.others else self.record
         self.others.append(other)
@@ -715,10 +695,11 @@ class PaymentForm(CardPanel):
         if event.key() == Qt.Key.Key_Down and watched is self.name and self.is_blank:
             self.list_requested.emit()
             return True
-        if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not is_submit_key(event):
+        is_forced = is_submit_key(event) or event.matches(QKeySequence.StandardKey.Save)
+        if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not is_forced:
             return False
         if not event.isAutoRepeat():
-            self._on_enter(watched, is_forced=is_submit_key(event))
+            self._on_enter(watched, is_forced=is_forced)
         return True
 
     def _on_enter(self, control: QObject, *, is_forced: bool) -> None:

@@ -22,6 +22,7 @@ from secretariat.features.dues.ui.payer_field import (
 )
 from secretariat.features.ledger.rows import FinanceCategoryRow
 from secretariat.features.ledger.rules import ZERO, CategoryKind, PaymentMethod
+from secretariat.features.ledger.ui.shared.pickers import CategoryComboBox
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.file_button import FileButton
 from secretariat.ui.widgets.basic_controls import (
@@ -110,7 +111,7 @@ class ChequeList(QWidget):
         super().__init__()
         self._cache = cache
         self._today = today
-        self._is_even = True
+        self.is_even = True
         self.lines: list[ChequeLine] = []
         self._column = column(spacing=6)
         self.setLayout(self._column)
@@ -123,7 +124,7 @@ class ChequeList(QWidget):
         self.lines = []
         for cheque in cheques:
             self.add(cheque)
-        self._is_even = not cheques
+        self.is_even = not cheques
         set_shown(self, bool(cheques))
 
     def add(self, cheque: Cheque) -> None:
@@ -146,13 +147,13 @@ class ChequeList(QWidget):
     def remove(self, index: int) -> None:
         cheques = list(self.value())
         del cheques[index]
-        is_even = self._is_even
+        is_even = self.is_even
         self.set_value(cheques)
-        self._is_even = is_even
+        self.is_even = is_even
 
     def share(self, total: Decimal) -> None:
         """Divide an amount among the cheques; the first takes what rounding leaves."""
-        if self.lines and self._is_even:
+        if self.lines and self.is_even:
             first, *others = self.lines
             part = round_half_up(total / len(self.lines), get_currency(self._cache.currency))
             first.amount.set_value(total - part * len(others) or None)
@@ -160,7 +161,7 @@ class ChequeList(QWidget):
                 line.amount.set_value(part or None)
 
     def _stop_sharing(self) -> None:
-        self._is_even = False
+        self.is_even = False
 
 
 class OtherIncomeLine(QWidget):
@@ -170,7 +171,7 @@ class OtherIncomeLine(QWidget):
 
     def __init__(self, context: UiContext) -> None:
         super().__init__()
-        self.category = ComboField()
+        self.category = CategoryComboBox()
         self.description = QLineEdit()
         self.receipt = FileButton(context, _("Attach a receipt"), "")
         self.is_whole = QCheckBox(_("The whole amount (no dues paid)"))
@@ -184,7 +185,32 @@ class OtherIncomeLine(QWidget):
             align_with_fields(self.remove),
             spacing=12,
         )
-        self.setLayout(column(fields, self.is_whole, spacing=4))
+        self.event_choice = ComboField()
+        self.more = button(_("More options"), "link", on=self.expand)
+        self.new_category = button(_("+ New category…"), "link")
+        self.split_link = button(_("Record, then split between categories…"), "link")
+        event_field = FieldRow(_("Event"), self.event_choice)
+        event_field.setFixedWidth(340)
+        links = row(self.new_category, self.split_link, None)
+        self.options = wrap_layout(column(event_field, links, spacing=4))
+        self.setLayout(column(fields, self.is_whole, row(self.more, None), self.options, spacing=4))
+        self.more.hide()
+        self.options.hide()
+
+    def offer_options(self, events: Sequence[tuple[int, str]]) -> None:
+        self.event_choice.set_options([(None, ""), *events])
+        self.more.show()
+
+    def expand(self) -> None:
+        self.options.show()
+        self.event_choice.setFocus()
+        self.more.hide()
+
+    def set_event(self, event_id: int | None) -> None:
+        """Choose an event and show it, so that no income counts for one unseen."""
+        self.event_choice.set_value(event_id)
+        if self.event_choice.value() is not None:
+            self.expand()
 
     def offer(self, categories: Sequence[FinanceCategoryRow], selected_id: int | None) -> None:
         """Offer the categories of income, then those of expenses as refunds."""

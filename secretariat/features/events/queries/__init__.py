@@ -28,6 +28,7 @@ from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_enabled_features, load_member_kind, load_year_starting_in
 from secretariat.features.events.models import CustomEventKind, Event, Registration
 from secretariat.features.events.queries.tickets import (
+    AmountLeft,
     load_amounts_left,
     load_event_money,
     load_event_prices,
@@ -158,7 +159,8 @@ def load_registration_rows(session: Session, event_id: int) -> tuple[Registratio
                 options=tuple((row.options or {}).items()),
                 payments=tuple(payments.get(row.id, ())),
                 paid=sum((payment.amount for payment in payments.get(row.id, ())), ZERO),
-                left=left.get(row.id, ZERO),
+                left=left.get(row.id, AmountLeft()).balance,
+                held=left.get(row.id, AmountLeft()).held,
             )
         )
     return tuple(rows)

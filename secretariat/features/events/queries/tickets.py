@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, func, select
@@ -40,6 +41,13 @@ from secretariat.features.members.models import Membership
 from secretariat.features.members.rules import State
 
 _CHUNK = 500
+
+
+class AmountLeft(NamedTuple):
+    """Hold the balance of a place, and the part of it that cheques kept for later will pay."""
+
+    balance: Decimal = ZERO
+    held: Decimal = ZERO
 
 
 def load_event_prices(session: Session, event: Event) -> EventPrices:
@@ -117,7 +125,7 @@ def load_registration_payments(
     return payments
 
 
-def load_amounts_left(session: Session, *conditions: ColumnElement[bool]) -> dict[int, Decimal]:
+def load_amounts_left(session: Session, *conditions: ColumnElement[bool]) -> dict[int, AmountLeft]:
     """Load what the matching registrations have left to pay, or to be refunded if negative, by id.
 
     Those with nothing left are omitted, and so is the waiting list, which is not refunded yet.
@@ -125,13 +133,13 @@ def load_amounts_left(session: Session, *conditions: ColumnElement[bool]) -> dic
     receivable_ids = select(Registration.receivable_id).where(*conditions).correlate(None)
     balances = BalanceSql(TicketReceivable, LATEST, *([TicketReceivable.id.in_(receivable_ids)] if conditions else ()))
     query = (
-        balances.select(Registration.id, balances.balance)
+        balances.select(Registration.id, balances.balance, balances.held)
         .join(Registration, Registration.receivable_id == TicketReceivable.id)
         .join(Event, Event.id == Registration.event_id)
         .where(balances.balance != ZERO)
         .where((Registration.state != RegistrationState.WAITING) | (Event.state == EventState.CANCELLED))
     )
-    return dict(session.execute(query).all())
+    return {id_: AmountLeft(balance, held) for id_, balance, held in session.execute(query)}
 
 
 def load_event_money(session: Session, event_id: int) -> EventMoney:
@@ -169,11 +177,11 @@ def load_party_registration_balances(session: Session, party_id: int) -> list[Re
 
 def load_registrations_to_refund(session: Session) -> tuple[RegistrationBalanceRow, ...]:
     """Load the registrations with money to refund, latest event first."""
-    overpaid = {id_: left for id_, left in load_amounts_left(session).items() if left < 0}
+    overpaid = {id_: left for id_, left in load_amounts_left(session).items() if left.balance < 0}
     return tuple(_build_balance_rows(session, overpaid))
 
 
-def _build_balance_rows(session: Session, left: Mapping[int, Decimal]) -> list[RegistrationBalanceRow]:
+def _build_balance_rows(session: Session, left: Mapping[int, AmountLeft]) -> list[RegistrationBalanceRow]:
     if not left:
         return []
     query = select(Registration, Event).join(Event, Event.id == Registration.event_id).where(Registration.id.in_(left))
@@ -187,7 +195,7 @@ def _build_balance_rows(session: Session, left: Mapping[int, Decimal]) -> list[R
             party_ids=tuple(filter(None, (row.organisation_id, row.person_id))),
             currency=code,
             held_on=event.starts_at.astimezone(ZoneInfo(event.time_zone)).date(),
-            left=left[row.id],
+            left=left[row.id].balance,
         )
         for row, event in session.execute(query.order_by(Event.starts_at.desc(), Event.id, Registration.id))
     ]

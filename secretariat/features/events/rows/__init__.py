@@ -133,6 +133,12 @@ class RegistrationRow:
     payments: tuple[TicketPaymentEntry, ...] = ()
     paid: Decimal = ZERO
     left: Decimal = ZERO
+    held: Decimal = ZERO  # in cheques kept for later
+
+    @property
+    def uncovered(self) -> Decimal:
+        """Return ``left`` without what the held cheques will pay."""
+        return max(self.left - self.held, ZERO) if self.left > 0 else self.left
 
 
 @dataclass(frozen=True, slots=True)

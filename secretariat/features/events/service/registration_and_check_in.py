@@ -25,6 +25,7 @@ from secretariat.features.events.queries.half_days import (
     load_half_days_detail,
 )
 from secretariat.features.events.queries.tickets import (
+    AmountLeft,
     load_amounts_left,
     load_event_prices,
     load_registration_price_category,
@@ -490,15 +491,15 @@ def _get_arrival_time(unit: WriteUnit, event: Event, at: datetime | None) -> dat
 def _build_check_in(unit: WriteUnit, row: Registration, event: Event) -> EventCheckInResult:
     unit.session.flush()
     person = unit.session.get(Party, row.person_id) if row.person_id is not None else None
-    left = ZERO
+    left = AmountLeft()
     if row.price:
         TicketLedger(unit).sync(Registration.id == row.id)
-        left = load_amounts_left(unit.session, Registration.id == row.id).get(row.id, ZERO)
+        left = load_amounts_left(unit.session, Registration.id == row.id).get(row.id, left)
     return copy_fields(
         EventCheckInResult,
         row,
         registration_id=row.id,
-        left=max(ZERO, left),
+        left=max(ZERO, left.balance - left.held),
         is_feminine=person is not None and infer_gender(person.civility) is Gender.WOMAN,
         arrived_at=row.arrived_at.astimezone(ZoneInfo(event.time_zone)) if row.arrived_at else None,
         is_member=queries.is_member(unit.session, row.organisation_id, row.person_id),

@@ -50,7 +50,7 @@ def build_participant_list(detail: EventDetail, *, has_organisations: bool = Tru
     money = (
         TableColumn(key="tariff", title=lambda: _("Ticket type")),
         TableColumn(key="paid", title=lambda: pgettext("place", "Paid"), value=lambda row: row.paid),
-        TableColumn(key="left", title=lambda: _("Left to pay"), value=lambda row: row.left),
+        TableColumn(key="left", title=lambda: _("Left to pay"), value=lambda row: row.uncovered),
     )
     columns = (
         TableColumn(key="name", title=lambda: _("Name")),
@@ -178,7 +178,7 @@ class ParticipantActions(QObject):
         if paid := tuple(id_ for id_, row in booked.items() if any(payment.number for payment in row.payments)):
             text = ngettext("Send the receipt…", "Send the receipts…", len(paid))
             yield text, "mail", partial(go_to, SendReceivableReceiptsRoute(paid))
-        if unpaid := tuple(id_ for id_, row in booked.items() if row.left > 0):
+        if unpaid := tuple(id_ for id_, row in booked.items() if row.uncovered > 0):
             text = ngettext("Send a reminder to pay…", "Send reminders to pay…", len(unpaid))
             yield text, "mail", partial(go_to, SendReceivableRemindersRoute(unpaid))
 

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.core.routes import Route
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text import format_means
 from secretariat.features.gifts.routes import GiftsRoute
 from secretariat.features.gifts.service import GiftsService
 from secretariat.ui.widgets.inspector_items import ListEntry
@@ -23,7 +22,7 @@ def load_gift_entries(app: Application, party_id: int) -> list[tuple[ListEntry, 
         (
             ListEntry(
                 title=format_date(gift.given_on),
-                detail=_(PAYMENT_METHOD_LABELS[gift.method]),
+                detail=format_means(gift.method, gift.means_name),
                 right=format_money(gift.amount, app.association.detail().currency),
             ),
             GiftsRoute(app.association.period(gift.given_on).year),

@@ -15,7 +15,7 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text import format_means
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.gifts.documents import format_gift_dates
 from secretariat.features.gifts.routes import GiftsRoute, NewGiftRoute, SendTaxReceiptsRoute, TaxReceiptsRoute
@@ -165,7 +165,7 @@ class GiftList(_BookList[GiftRow]):
 
 
 def _format_method(row: GiftRow) -> str:
-    return _("Expenses waived") if row.is_waived else _(PAYMENT_METHOD_LABELS[row.method])
+    return _("Expenses waived") if row.is_waived else format_means(row.method, row.means_name)
 
 
 def _format_donor(row: GiftRow) -> str:

@@ -36,6 +36,7 @@ from secretariat.features.ledger.rules import (
 from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog, PaymentMeansPicker
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules import PartyKind
+from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.backdating import on_day
 from tests.helpers.club_year import settle_debt
@@ -121,15 +122,19 @@ def test_ticks_give_the_balance_of_the_statement_and_each_side_of_a_transfer_has
     assert book.footer().startswith("Solde pointé : 0 ")
 
 
-def test_a_members_money_pays_her_dues_only_if_chosen_and_the_rest_has_a_category(book: BookDriver) -> None:
+def test_a_members_money_pays_her_dues_only_if_chosen_and_the_rest_needs_a_category(book: BookDriver) -> None:
     add_alice(book)
     book.click(book.page.income_button)
-    form = fill_payment(book.window, "100", category="Dons", name="martin alice")
+    form = fill_payment(book.window, "100", name="martin alice")
     form.name.accept_text()
     form.update_hints()
     assert "40" in form.fields[form.name].message
+    assert form.read_entry().split_own_amount(form.cache).parts == {}
     form.income.is_whole.click()
-    save_payment(book.window)
+    assert form.income.field.message == "60,00\xa0€"
+    form.submit()
+    assert form.income.field.state == "error"
+    save_payment(book.window, category="Dons")
     assert book.lines("label", "category", "income") == ["Alice Martin Cotisations, Dons 100"]
     assert (book.page.book.owed, book.balances()) == ((), "0 · 0 · 100")
     assert book.app.dues.undeposited_cheques().total == 100
@@ -139,6 +144,7 @@ def test_a_cheque_needs_a_name_which_may_be_anybodys(book: BookDriver) -> None:
     book.click(book.page.income_button)
     form = fill_payment(book.window, "200", category="Dons", method="cheque")
     form.submit()
+    assert form.fields[form.name].state == "error"
     assert "chèque" in form.fields[form.name].message
     save_payment(book.window, name="Jeanne Moreau", number="123")
     (row,) = book.app.ledger.transactions(TransactionFilter())
@@ -413,3 +419,42 @@ def test_a_means_is_named_in_the_picker_then_reimbursed_from_its_balance(book: B
     settle(book.window)
     book.save(amount="50")
     assert book.balances() == "50 · 0"
+
+
+def test_the_refunds_of_an_expense_never_add_up_to_more_than_it(book: BookDriver) -> None:
+    add_rent(book, 100)
+    rent = book.select("Salle").transaction
+    for amount in ("70", "31"):
+        book.page.transactions.start_refund(rent)
+        settle(book.window)
+        book.save(amount=amount)
+    assert "30,00" in book.form.fields["amount"].message
+    book.save(amount="30")
+    book.run_action("Remboursement", "Modifier")
+    book.save(amount="71")
+    assert (book.form.invalid_keys(), book.app.ledger.report().expenses) == (("amount",), 0)
+
+
+def test_an_income_is_split_for_an_event_with_a_new_category(book: BookDriver) -> None:
+    event = CreateEvent(title="Concert", starts_on=TODAY, starts=time(20), ends_on=TODAY, ends=time(22))
+    event_id = book.app.events.create_event(event)
+    book.click(book.page.income_button)
+    income = fill_payment(book.window, "100", method="cash").income
+    assert not income.event_choice.isVisible()
+    income.more.click()
+    income.event_choice.set_value(event_id)
+    income.new_category.click()
+    category_form = income.window().findChild(RecordForm)
+    category_form.set_values({"name": "Buvette"})
+    category_form.submitted.emit()
+    settle(book.window)
+    income.split_link.click()
+    settle(book.window)
+    book.window.activateWindow()
+    assert book.form.fields["category_1"].isVisible()
+    book.save(category_1="Dons", amount_1="30")
+    (row,) = book.app.ledger.transactions(TransactionFilter(event_id=event_id))
+    assert ([(split.destination, split.amount) for split in row.splits], row.share) == (
+        [("Buvette", 70), ("Dons", 30)],
+        100,
+    )

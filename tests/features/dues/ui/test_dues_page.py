@@ -56,6 +56,8 @@ def test_the_campaign_shows_its_figures_its_dues_and_the_first_debtor(screen: Sc
     assert view.card.title.text() == "Cotisations 2027"
     assert view.card.late._amount.text() == "2\u202f100,00\u00a0€"
     assert view.list.table.current_row().name == "Atelier Brume"
+    form = screen.open_payment("Atelier Brume")
+    assert (form.name.text(), form.amount.value()) == ("Atelier Brume · 0001", 600)
     assert view.list.footer.left.text().startswith("3 adhérents · demandé 2\u202f100,00\u00a0€")
 
 
@@ -160,7 +162,7 @@ def test_what_was_typed_goes_with_the_member_who_is_corrected(screen: Screen, me
     form.name.accept_suggestion()
     screen.settle()
     assert (form.name.party_id, form.amount.value()) == (members["Nacelle"], Decimal(120))
-    assert screen.context.drafts.names() == (), "nothing was begun for the other one"
+    assert screen.context.drafts.names() == (f"payment:{members['Nacelle']}",), "nothing was begun for the other one"
 
 
 def test_a_payment_typed_before_another_seat_recorded_one_is_asked_about(
@@ -634,3 +636,26 @@ def test_an_invoice_number_finds_its_debt_and_leaves_the_dues(
     form.submit()
     screen.settle()
     assert [(part.label, part.amount) for part in app.dues.payments()[0].parts] == [("Formation", 80)]
+
+
+def test_an_excess_is_kept_as_credit_and_only_a_likely_typo_is_held_back(screen: Screen, app: Application) -> None:
+    form = screen.open_payment("Caillou & Fils")
+    for amount, hint, credits in (("3000", "de trop", []), ("350", "50,00\xa0€ en avoir", [50])):
+        form.focus(form.amount)
+        screen.qtbot.keyClicks(form.amount, amount)
+        assert hint in form.fields[form.amount].message
+        form.submit()
+        screen.settle()
+        assert [payment.credit for payment in app.dues.payments()] == credits
+
+
+def test_a_payer_is_found_by_words_in_any_order_and_stays_when_the_list_is_read_again(
+    screen: Screen, app: Application, members: dict[str, int]
+) -> None:
+    form = screen.open_payment("Nacelle")
+    form.focus(form.name)
+    screen.qtbot.keyClicks(form.name, "fils cail")
+    screen.qtbot.keyClick(form.name, Qt.Key.Key_Return)
+    paid(app, members, "Nacelle", 100)
+    screen.settle()
+    assert (form.name.text(), form.amount.value()) == ("Caillou & Fils · 0002", 300)

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from dataclasses import replace
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from functools import partial
 
 from PySide6.QtCore import QEvent, QObject, QSize
-from PySide6.QtGui import QKeyEvent
+from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
@@ -25,11 +25,13 @@ from secretariat.features.dues.service.payments import build_balance_changed_err
 from secretariat.features.dues.ui.payer_field import PayerChoice
 from secretariat.features.dues.ui.payment_entry import PaymentEntry
 from secretariat.features.dues.ui.payment_form import PaymentForm
+from secretariat.features.dues.ui.payment_form_draft import read_draft, restore_draft
 from secretariat.features.dues.ui.payment_form_lines import ALIGN_TOP
 from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
 from secretariat.ui.actions import act, confirm_duplicate_payment, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.form_drafts import Draft
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import row
@@ -39,6 +41,15 @@ from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 _SIZE = QSize(880, 460)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class IncomeOptions:
+    """Hold what the book offers under « Plus d'options »; ``split`` receives the id of the recorded income."""
+
+    events: Sequence[tuple[int, str]]
+    ask_new_category: Callable[[Callable[[int, str], object], ModalDialog], object]
+    split: Callable[[int], object]
 
 
 @needs(Permission.MONEY)
@@ -58,6 +69,7 @@ def open_payment_form(
     account_id: int | None = None,
     paid_on: date | None = None,
     then: Callable[[int, date], object] | None = None,
+    options: IncomeOptions | None = None,
 ) -> None:
     """Load what a payment is for, then open a ``PaymentDialog`` or say that there is nothing to pay.
 
@@ -67,7 +79,7 @@ def open_payment_form(
         amount: Amount to propose instead of all that is owed.
         category: Category that takes the whole amount, such as that of gifts.
         is_income: Pay no debt, and let the user choose the category.
-        event_id: Event for which other income counts.
+        event_id: Event for which other income counts, among those of ``options``.
         then: Receives the id of the payment, or of the first cheque, and its date.
     """
     dues = context.opened.dues
@@ -95,6 +107,8 @@ def open_payment_form(
             account_id=account_id,
         )
         dialog = PaymentDialog(parent, context, year, choices, then)
+        if options is not None:
+            dialog.offer_options(options)
         dialog.begin(entry, destinations, draft)
 
     act(context, load, on_done=show, owner=parent)
@@ -106,6 +120,14 @@ def _load_debts(
     if debt_ids:
         return app.dues.receivable_draft(debt_ids)
     return None if party_id is None else app.dues.payment_draft(party_id, year, choices)
+
+
+def _build_draft_name(entry: PaymentEntry) -> str:
+    if entry.is_whole:
+        return f"payment-income:{entry.category_id}:{entry.event_id}:{entry.party_id}"
+    if entry.payer is not None and entry.payer.debt_ids:
+        return f"payment-debt:{entry.payer.debt_ids[0]}"
+    return f"payment:{entry.party_id}"
 
 
 class PaymentDialog(ModalDialog):
@@ -127,6 +149,10 @@ class PaymentDialog(ModalDialog):
         self._choices = choices
         self._then = then
         self._draft_name = ""
+        self._initial_input: Draft = {}
+        self._is_for_member = False
+        self._split: Callable[[int], object] | None = None
+        self._seen_balances: dict[int, Decimal] = {}
         self._owed: Decimal | None = None
         self.form = PaymentForm(context, self)
         self.form.keeps_input = True
@@ -142,22 +168,41 @@ class PaymentDialog(ModalDialog):
         self.cancel = self.add_button(_("Cancel"), on=self._discard)
         self.record = self.add_button(pgettext("payment", "Record"), "primary", icon="check", on=self.form.submit)
         self._content.installEventFilter(self)
-        self.form.submitted.connect(lambda _entry, command: self._record(command))
+        self.form.submitted.connect(self._on_submitted)
         self.form.changed.connect(self._on_changed)
         self.form.name.chosen.connect(self._follow_payer)
+        self.form.name.chosen.connect(self._move_draft)
         self.form.name.dropped.connect(self._forget_payer)
 
+    def offer_options(self, options: IncomeOptions) -> None:
+        income = self.form.income
+        income.offer_options(options.events)
+        income.new_category.clicked.connect(lambda: options.ask_new_category(self._choose_new_category, self))
+        income.split_link.clicked.connect(lambda: self._submit_and_split(options.split))
+
+    def _choose_new_category(self, category_id: int, name: str) -> None:
+        category = self.form.income.category
+        category.insertItem(1, name, category_id)
+        category.set_value(category_id)
+        category.setFocus()
+        self.form.update_hints()
+
+    def _submit_and_split(self, split: Callable[[int], object]) -> None:
+        self._split = split
+        self.form.submit()
+        self._split = None
+
     def begin(self, entry: PaymentEntry, destinations: PaymentDestinations, debts: PaymentDraft | None) -> None:
-        """Fill the form, restore what was typed earlier for the same member, and open the dialog."""
+        """Fill the form, restore what was typed earlier for the same purpose, and open the dialog."""
         form = self.form
         form.show_destinations(destinations)
         form.show_entry(entry)
         self._show_debts(debts)
-        if entry.payer is not None and not (entry.is_whole or entry.payer.debt_ids):
-            self._restore_input(f"payment:{entry.party_id}")
+        self._is_for_member = entry.payer is not None and not (entry.is_whole or entry.payer.debt_ids)
+        self._restore_input(_build_draft_name(entry))
         self._follow_payer()
         self.open()
-        form.focus(form.name if entry.payer is None else form.amount)
+        form.focus(form.name if form.name.choice is None else form.amount)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Grow with the lines of the form, as far as the window allows."""
@@ -168,11 +213,16 @@ class PaymentDialog(ModalDialog):
         return super().eventFilter(watched, event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Submit the form on Ctrl+Enter, wherever the focus is."""
-        if is_submit_key(event):
+        """Submit the form on Ctrl+Enter or Ctrl+S, wherever the focus is."""
+        if is_submit_key(event) or event.matches(QKeySequence.StandardKey.Save):
             self.form.submit()
         else:
             super().keyPressEvent(event)
+
+    def reject(self) -> None:
+        """Keep also what changed without typing, such as a date picked in the calendar."""
+        self._on_changed()
+        super().reject()
 
     def _follow_payer(self) -> None:
         if (payer := self.form.name.choice) is not None:
@@ -190,22 +240,40 @@ class PaymentDialog(ModalDialog):
                     "warn", str(build_balance_changed_error(debts.name, debts.owed, debts.currency))
                 )
             self._owed = debts.owed
+            for debt in debts.others:
+                self._seen_balances.setdefault(debt.charge.id, debt.charge.balance)
 
     def _forget_payer(self) -> None:
         self._debts_query.clear()
         self._owed = None
-        self._forget_input()
 
     def _restore_input(self, name: str) -> None:
+        self._initial_input = read_draft(self.form)
         if saved := self._context.drafts.get(name):
-            self.form.restore_input(saved)
+            restore_draft(self.form, saved)
+            self._owed = None  # the draft may name another payer
             self.set_subtitle(_("You began this payment earlier. It is not recorded yet."))
+        self._name_draft(name)
+
+    def _name_draft(self, name: str) -> None:
         self._draft_name = name
         self.sending.forget_draft = partial(self._context.drafts.discard, name)
 
+    def _move_draft(self) -> None:
+        """Keep the input for the member who replaces the first one, unless that would overwrite another draft."""
+        entry = self.form.read_entry()
+        name = _build_draft_name(replace(entry, is_whole=False))
+        if self._is_for_member and entry.party_id and self._context.drafts.get(name) is None:
+            self._forget_input()
+            self._name_draft(name)
+            self._initial_input["payer"] = read_draft(self.form)["payer"]
+            self._on_changed()
+
     def _on_changed(self) -> None:
         self.record.setEnabled(not self.form.is_blank)
-        if self._draft_name and (typed := self.form.read_input()):
+        if not (self._draft_name and self.isVisible()):
+            return
+        if (typed := read_draft(self.form)) != self._initial_input:
             self._context.drafts.save(self._draft_name, typed)
         else:
             self._context.drafts.discard(self._draft_name)
@@ -218,13 +286,16 @@ class PaymentDialog(ModalDialog):
         self._forget_input()
         self.reject()
 
-    def _record(self, command: RecordPayment) -> None:
+    def _on_submitted(self, _entry: PaymentEntry, command: RecordPayment) -> None:
+        self._record(replace(command, seen_balances=dict(self._seen_balances)), self._split)
+
+    def _record(self, command: RecordPayment, split: Callable[[int], object] | None) -> None:
         def on_refused(error: UserError) -> None:
             if not isinstance(error, DuplicatePaymentError):
                 self._show_error(error)
                 self._debts_query.reload()
             elif confirm_duplicate_payment(self._context, self, error):
-                self._record(replace(command, is_another=True))
+                self._record(replace(command, is_another=True), split)
 
         if self.isVisible():
             save = self._context.opened.dues.receive_payment
@@ -233,7 +304,7 @@ class PaymentDialog(ModalDialog):
                 self,
                 command,
                 save,
-                on_done=partial(self._finish, command.paid_on),
+                on_done=partial(self._finish, command.paid_on, split),
                 on_refused=on_refused,
                 owner=self,
             )
@@ -244,8 +315,10 @@ class PaymentDialog(ModalDialog):
         else:
             self.form.strip.set_result("bad", str(error))
 
-    def _finish(self, paid_on: date, payment_ids: list[int]) -> None:
+    def _finish(self, paid_on: date, split: Callable[[int], object] | None, payment_ids: list[int]) -> None:
         self._forget_input()
         self.accept()
         if self._then is not None:
             self._then(payment_ids[0], paid_on)
+        if split is not None:
+            split(payment_ids[0])

@@ -178,9 +178,12 @@ def format_participant_subtitle(row: RegistrationRow, detail: EventDetail) -> st
     An amount due comes first so that it is never cut off.
     """
     where = format_affiliation(row.organisation_name, is_member=bool(row.member_number))
-    if row.left:
+    if row.uncovered:
         template = _("{amount} to pay") if row.left > 0 else _("{amount} to refund")
-        return f"{template.format(amount=locale_formatting.format_money(abs(row.left), detail.currency))} · {where}"
+        amount = locale_formatting.format_money(abs(row.uncovered), detail.currency)
+        return f"{template.format(amount=amount)} · {where}"
+    if row.held:
+        return f"{where} · " + _("Cheques handed in")
     if row.paid:
         return f"{where} · " + _("paid {amount}", amount=locale_formatting.format_money(row.paid, detail.currency))
     return f"{where} · {locale_formatting.format_money(row.price, detail.currency)}" if row.price else where

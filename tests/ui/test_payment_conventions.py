@@ -1,0 +1,160 @@
+"""Check the conventions of all forms on the payment form, which is no ``FormWidget`` and so escapes their sweeps."""
+
+import json
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+from unittest.mock import Mock
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QLineEdit, QPushButton
+
+from secretariat.core.errors import UserError
+from secretariat.db.store import Store
+from secretariat.features.dues.ui.payment_form import PaymentForm
+from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
+from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.members.commands import AddMember
+from secretariat.features.members.rules import PartyKind
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from tests.helpers.services.other_debts import add_sale
+from tests.helpers.ui.book_driver import TODAY, BookDriver
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.money_received import fill_payment
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
+
+pytestmark = pytest.mark.usefixtures("no_stray_windows")
+
+
+@pytest.fixture
+def book(window: MainWindow, hands: SimulatedUser, home: Path) -> BookDriver:
+    return BookDriver(window, hands, home)
+
+
+def open_form(book: BookDriver, **preset: Any) -> PaymentForm:
+    open_payment_form(book.window, book.window.context, **preset)
+    form = fill_payment(book.window)
+    form.window().activateWindow()
+    book.hands.wait(600)
+    return form
+
+
+def add_member(book: BookDriver, name: str) -> int:
+    return book.app.members.add_member(
+        AddMember(kind=PartyKind.PERSON, first_name="Alice", last_name=name, category_id=book.rates["Normal"])
+    )
+
+
+def assert_kept(book: BookDriver, form: PaymentForm, **preset: Any) -> None:
+    """Leave a form, and find it the same after its draft went through a file."""
+    entry = form.read_entry()
+    name = form.name.text()
+    book.hands.press("Esc")
+    drafts = book.window.context.drafts
+    (key,) = drafts.names()
+    drafts.save(key, json.loads(json.dumps(drafts.get(key))))
+    form = open_form(book, **preset)
+    assert (replace(form.read_entry(), operation=entry.operation), form.name.text()) == (entry, name)
+    form.window().cancel.click()
+    assert drafts.names() == ()
+
+
+@pytest.mark.parametrize("preset", [{"category": CategoryKey.GIFTS}, {"is_income": True}])
+def test_an_income_outlives_a_refusal_and_escape(book: BookDriver, preset: dict[str, Any]) -> None:
+    form = open_form(book, **preset)
+    assert form.name.hasFocus()
+    assert book.window.context.drafts.names() == ()
+    fill_payment(book.window, "37", method="cash", category="Dons", name="Jeanne Moreau", paid_on="hier")
+    form.income.receipt.set_value("ticket.jpg")
+    book.hands.type("Quête", into=form.income.description)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Store, "write", Mock(side_effect=UserError("Refusé")))
+        book.hands.press("Ctrl+Return")
+        settle(book.window)
+    assert form.strip.text.text() == "Refusé"
+    assert_kept(book, form, **preset)
+
+
+def test_the_ticks_cheques_and_other_members_of_a_debt_outlive_escape(book: BookDriver) -> None:
+    party_id = add_member(book, "Martin-Delacroix de la Tour du Pin de Saint-Exupéry")
+    add_member(book, "Roux")
+    sale_id = add_sale(book.app, "Stage", 80, party_id=party_id)
+    form = open_form(book, receivable_id=sale_id)
+    assert (form.amount.hasFocus(), form.name.cursorPosition()) == (True, 0)
+    form.debts._lines[0].box.click()
+    form.add_other_member()
+    book.hands.type("roux")
+    book.hands.press("Return")
+    form.add_cheque()
+    book.hands.type("123")
+    form.focus(form.cheques.lines[1].amount)
+    book.hands.type("37")
+    assert_kept(book, form, receivable_id=sale_id)
+
+
+def test_what_is_sent_twice_then_left_is_recorded_once_and_is_no_draft(book: BookDriver) -> None:
+    open_form(book, category=CategoryKey.GIFTS)
+    fill_payment(book.window, "37", method="cash")
+    with book.hands.slow_computer():
+        book.hands.press("Ctrl+Return", "Ctrl+Return", "Esc")
+    settle(book.window)
+    assert (book.app.ledger.report().income, book.window.context.drafts.names()) == (37, ())
+
+
+def test_the_keys_do_what_they_do_in_every_form(book: BookDriver) -> None:
+    book.window.resize(1280, 640)
+    form = open_form(book, party_id=add_member(book, "Martin"), category=CategoryKey.GIFTS)
+    dialog = form.window()
+    sent: list[object] = []
+    form.submitted.disconnect()
+    form.submitted.connect(lambda _entry, command: sent.append(command))
+    book.hands.type("90")
+    form.focus(form.name)
+    for following in (form.number, form.number):
+        book.hands.press("Return")
+        assert following.hasFocus()
+    assert len(sent) == 1
+    for _cheque in range(3):
+        form.add_cheque()
+    book.hands.wait()
+    assert_accessible(dialog)
+    assert_no_cut_text(dialog, allow_elided=True)
+    assert "Prélèvement" in [part.text() for part in form.method.findChildren(QPushButton)]
+    fields = [field for field in dialog.findChildren(QLineEdit) if field.isVisible()]
+    fields.sort(key=lambda field: (field.mapTo(dialog, QPoint()).y() // 24, field.mapTo(dialog, QPoint()).x()))
+    fields[0].setFocus()
+    for field in fields:
+        assert dialog.focusWidget() is field, (field.accessibleName(), dialog.focusWidget().accessibleName())
+        assert not field.visibleRegion().isEmpty()
+        sent.clear()
+        book.hands.press("Ctrl+Return", "Ctrl+S", "Tab")
+        assert len(sent) == 2
+        while dialog.focusWidget() not in fields:
+            book.hands.press("Tab")
+    dialog.reject()
+
+
+def test_fields_read_cards_amounts_and_dates_as_in_every_form(book: BookDriver) -> None:
+    form = open_form(book, party_id=add_member(book, "Martin"))
+    for field in (form.number, form.amount, form.name):
+        form.focus(field)
+        before = (field.text(), True, book.app.history(limit=1))
+        book.hands.type("ASSO1|M")
+        book.hands.press("Return")
+        assert (field.text(), field.hasFocus(), book.app.history(limit=1)) == before
+    form.add_cheque()
+    for amount in form.findChildren(MoneyEdit):
+        amount.clear()
+        QTest.keyClicks(amount, "12")
+        QTest.keyClick(amount, Qt.Key.Key_Period, Qt.KeyboardModifier.KeypadModifier)
+        assert amount.text() == "12,"
+    for day in (form.paid_on, form.later.day, form.cheques.lines[0].day):
+        day.setText("15/10")
+        assert (day.value() < TODAY) == (day is form.paid_on)
+        day.setText("15/01/2062")
+        assert day.value() is None
+    form.window().reject()
