@@ -125,7 +125,52 @@ def _to_cents(amount: Decimal) -> int:
 class _StoredLine(NamedTuple):
     text: str
     reference: str
+    payment_reference: str
     is_same_layout: bool
+
+
+class _KnownInstalments:
+    """Recognise the stored payments of online orders by their own reference, even if their date or payer changed."""
+
+    def __init__(self, session: Session, account: Account) -> None:
+        self._lines: dict[tuple[str, str], list[BankLine]] = {}
+        self._taken_fingerprints: set[int] = set()
+        if account.kind is AccountKind.ONLINE:
+            query = select(BankLine).where(BankLine.account_id == account.id, BankLine.payment_reference != "")
+            for line in session.scalars(query):
+                self._lines.setdefault((line.reference, line.payment_reference), []).append(line)
+                self._taken_fingerprints.add(line.fingerprint)
+
+    def identify(self, line: StatementLine) -> StatementLine:
+        """Give a known payment its stored fingerprint, and any other one a fingerprint that no known payment has.
+
+        Raises ``ImplausibleStatementError`` if a known payment has another amount.
+        """
+        if not line.payment_reference:
+            return line
+        if known := self._lines.get((line.reference, line.payment_reference)):
+            fingerprints = [stored.fingerprint for stored in known if _to_cents(stored.amount) == line.amount]
+            if not fingerprints:
+                raise _build_order_conflict_error(line)
+            return line if line.fingerprint in fingerprints else line._replace(fingerprint=fingerprints[0])
+        while line.fingerprint in self._taken_fingerprints:
+            line = line._replace(fingerprint=line.fingerprint + 1)
+        return line
+
+    def identify_refunds(self, section: StatementSection) -> None:
+        """Give a section's refunded payments the date and the e-mail with which they were stored."""
+        for index, (_day, amount, _email, reference, text, payment_reference) in enumerate(section.refunded):
+            if known := self._lines.get((reference, payment_reference)):
+                day = known[0].booked_on.isoformat()
+                section.refunded[index] = (day, amount, known[0].email, reference, text, payment_reference)
+
+
+def _build_order_conflict_error(line: StatementLine) -> ImplausibleStatementError:
+    message = N_(
+        "Order {order} of {day} was already imported with different amounts. Always use the same kind of "
+        "export, or export only the missing days."
+    )
+    return ImplausibleStatementError(message, order=line.reference, day=format_short_date(line.booked_on))
 
 
 class DuplicateLineDetector:
@@ -210,9 +255,11 @@ class DuplicateLineDetector:
 
     def iter_refund_lines(self, section: StatementSection) -> Iterator[StatementLine]:
         """Yield a debit, on the file's last date, for each stored order that the file marks as refunded."""
-        for day, amount, email, reference, order_text in section.refunded:
+        for day, amount, email, reference, order_text, payment_reference in section.refunded:
             same = select(BankLine).filter_by(email=email, reference=reference, booked_on=date.fromisoformat(day))
             same = same.where(BankLine.statement_id.in_(self._is_same_layout))
+            if payment_reference:
+                same = same.where(BankLine.payment_reference.in_(("", payment_reference)))
             # A ticket is identified by its number, even if a promo code changed its amount.
             condition = BankLine.amount == Decimal(amount).scaleb(-2)
             condition = condition | (BankLine.text == order_text) if TICKET_PATTERN.search(order_text) else condition
@@ -220,7 +267,9 @@ class DuplicateLineDetector:
             if (paid := next((line for line in candidates.all() if line.id not in self._paired_ids), None)) is not None:
                 self._paired_ids.add(paid.id)
                 on, text = max(section.last_on or date.min, paid.booked_on), _("Refunded: {text}", text=paid.text)
-                yield StatementLine(-paid.id, on, -int(paid.amount * 100), text, paid.payer, "", email, reference, None)
+                yield StatementLine(
+                    -paid.id, on, -int(paid.amount * 100), text, paid.payer, "", email, reference, "", None
+                )
 
     def build_shared_lines(self) -> dict[str, object] | None:
         """Return the duplicates in the format of ``BankStatement.shared``, or None if there are none."""
@@ -234,7 +283,10 @@ class DuplicateLineDetector:
             query = select(BankLine).where(earlier, BankLine.booked_on.in_(covered_dates)).order_by(BankLine.id)
             for line in self._session.scalars(query):
                 stored = _StoredLine(
-                    self._build_comparison_text(line), line.reference, self._is_same_layout[line.statement_id]
+                    self._build_comparison_text(line),
+                    line.reference,
+                    line.payment_reference,
+                    self._is_same_layout[line.statement_id],
                 )
                 self._lines.setdefault((line.booked_on, int(line.amount.scaleb(2))), {})[line.id] = stored
                 if self._is_online and line.reference and line.amount > 0 and not stored.is_same_layout:
@@ -268,6 +320,8 @@ class DuplicateLineDetector:
         """
         text, is_same_reference = self._build_comparison_text(line), stored.reference == line.reference
         if self._is_online:
+            if stored.payment_reference and line.payment_reference:
+                return stored.payment_reference == line.payment_reference
             return stored.text == text and (not stored.is_same_layout or (is_same_reference and bool(line.reference)))
         if not stored.is_same_layout:
             return are_line_texts_compatible(stored.text, text)
@@ -346,7 +400,9 @@ class StatementImporter:
             DuplicateLineDetector(self._unit.session, account, self._file.layout) for account in self._accounts
         ]
         totals_after_closing = [0] * len(sections)
-        for index, lines in chain(self._first_blocks, self._file.blocks):
+        instalments = [_KnownInstalments(self._unit.session, account) for account in self._accounts]
+        for index, read_lines in chain(self._first_blocks, self._file.blocks):
+            lines = list(map(instalments[index].identify, read_lines))
             if self._accounts[index].currency == XPF.code and any(line.amount % 100 for line in lines):
                 message = N_("“{file}” has amounts with cents, but “{name}” is in francs. Check the file.")
                 raise ImplausibleStatementError(message, file=self._file_name, name=self._accounts[index].display_name)
@@ -360,19 +416,14 @@ class StatementImporter:
         for detector in detectors:
             detector.pair_deferred()
             if conflict := detector.find_conflicting_order():
-                message = N_(
-                    "Order {order} of {day} was already imported with different amounts. Always use the same kind of "
-                    "export, or export only the missing days."
-                )
-                raise ImplausibleStatementError(
-                    message, order=conflict.reference, day=format_short_date(conflict.booked_on)
-                )
+                raise _build_order_conflict_error(conflict)
         if not duplicates_answer and (
             pairs := [pair for detector in detectors for pair in detector.iter_possible_duplicates()]
         ):
             raise UnansweredImportQuestionError(build_duplicates_question(pairs, self._accounts[0].currency))
         for index, section in enumerate(sections):
             rest = detectors[index].resolve_deferred(are_same=duplicates_answer == "same")
+            instalments[index].identify_refunds(section)
             for refund in detectors[index].iter_refund_lines(section):
                 rest.append(refund)
                 section.count, section.total = section.count + 1, section.total + refund.amount
@@ -414,7 +465,7 @@ class StatementImporter:
         recorder.record_payments_list(
             (reference, date.fromisoformat(day), _from_cents(amount))
             for section in self._file.sections
-            for day, amount, _email, reference, text in section.refunded
+            for day, amount, _email, reference, text, _payment_reference in section.refunded
             if amount > 0 and not TICKET_PATTERN.search(text)
         )
         return recorder.notes

@@ -19,6 +19,7 @@ from secretariat.features.bank.queries.matching_context import is_unmatched
 from secretariat.features.bank.queries.reconciliation_lines import build_unmatched_filter
 from secretariat.features.bank.rules.match_finders import MAX_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import BankMovement
+from secretariat.features.dues.models import OrderItem
 from secretariat.features.ledger.bank_models import BankLine
 from secretariat.features.ledger.models import Account, Transaction
 from secretariat.features.ledger.queries.accounts import load_account_balances, load_default_account_id
@@ -75,7 +76,7 @@ def _choose_payments(payments: Sequence[Transaction], missing: Decimal) -> Seque
 
 
 def _confirm_move(unit: WriteUnit, payments: Sequence[Transaction], online: Account, missing: Decimal) -> bool:
-    """Ask whether the payments were made online. Yes is proposed only if they are exactly what is missing."""
+    """Ask whether the payments were made online. Yes is proposed if they are what is missing, or known orders."""
     currency = load_currency(unit.session)
     name = online.display_name
     total = sum((payment.amount for payment in payments), ZERO)
@@ -102,6 +103,7 @@ def _confirm_move(unit: WriteUnit, payments: Sequence[Transaction], online: Acco
     text = "\n".join(lines)
     move = _("Move to {name}", name=name)
     leave = _("Leave in the bank account")
-    if total == missing:
+    ordered_ids = set(unit.session.scalars(select(OrderItem.payment_id)))
+    if total == missing or all(payment.id in ordered_ids for payment in payments):
         return not chooses_alternative(ActionQuestion(title=title, text=text, proposed=move, alternative=leave))
     return chooses_alternative(ActionQuestion(title=title, text=text, proposed=leave, alternative=move))

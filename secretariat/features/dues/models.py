@@ -181,7 +181,8 @@ class Instalment(Record):
 class OrderItem(Record):
     """Store a membership of an online order or, without a party and a year, its gift (decision 080).
 
-    ``payment_id`` is the payment that the list of members made for it, or found already recorded.
+    ``payment_id`` is the payment that the list of members made for it, or found already recorded. Until
+    ``awaited_until``, HelloAsso is expected to collect another instalment.
     """
 
     __tablename__ = "order_item"
@@ -193,6 +194,7 @@ class OrderItem(Record):
     year: Mapped[int | None]
     amount: Mapped[Decimal] = mapped_column(Cents)
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
+    awaited_until: Mapped[date | None] = mapped_column(default=None)
     is_refunded: Mapped[bool] = mapped_column(default=False)
 
     @property
@@ -217,7 +219,7 @@ PERSONAL_DATA_SPECS = (
         N_("Online orders"),
         (
             kept_column(OrderItem.ordered_on, N_("Day")),
-            erased_column(OrderItem.reference, N_("Reference")),
+            kept_column(OrderItem.reference, N_("Reference")),  # or the next list would bring its money again
             kept_column(OrderItem.amount, N_("Sum")),
         ),
         whose=(OrderItem.party_id,),

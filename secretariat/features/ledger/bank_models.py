@@ -68,6 +68,7 @@ class BankLine(Record):
     iban: Mapped[str] = mapped_column(default="")
     email: Mapped[str] = mapped_column(default="")
     reference: Mapped[str] = mapped_column(default="")
+    payment_reference: Mapped[str] = mapped_column(default="")  # of an instalment; ``reference`` is then the order's
     fingerprint: Mapped[int] = mapped_column(BigInteger)
 
 
@@ -120,6 +121,7 @@ PERSONAL_DATA_SPECS = (
             erased_column(BankLine.iban, "IBAN"),
             erased_column(BankLine.email, N_("E-mail")),
             erased_column(BankLine.reference, N_("Reference")),
+            erased_column(BankLine.payment_reference, N_("Payment")),
         ),
         whose=(BankMatch.line_id,),
         known_by=(BankLine.payer, BankLine.iban, BankLine.email),

@@ -139,6 +139,9 @@ class ListedPayments(Protocol):
     def activity_names(self) -> Sequence[str]:
         """Return the activities that the list's season offers."""
 
+    def is_known_order(self, party_id: int, cells: Sequence[str]) -> bool:
+        """Return whether a line is an online order that was already imported for a member."""
+
     def read_price(self, cells: Sequence[str]) -> Decimal | None:
         """Return the amount asked of a member, if a column other than that of the payment gives it."""
 

@@ -28,6 +28,8 @@ class ParsedTransaction(NamedTuple):
     iban: str = ""
     email: str = ""
     reference: str = ""
+    payment_reference: str = ""
+    """The reference of one instalment of an order. Not in the fingerprint, which version 1.0.0 made without it."""
     value_on: date | None = None
     balance: int | None = None
     tariff: int | None = None
@@ -113,8 +115,8 @@ class StatementSection:
     unread_count: int = 0
     unread: list[tuple[int, str]] = field(default_factory=list)
     """The first unreadable lines, as (line number, cell)."""
-    refunded: list[tuple[str, int, str, str, str]] = field(default_factory=list)
-    """Refunded orders, as (ISO 8601 date, amount, e-mail, reference, text)."""
+    refunded: list[tuple[str, int, str, str, str, str]] = field(default_factory=list)
+    """Refunded orders, as (ISO 8601 date, amount, e-mail, reference, text, payment reference)."""
 
 
 class StatementLine(NamedTuple):
@@ -128,6 +130,7 @@ class StatementLine(NamedTuple):
     iban: str
     email: str
     reference: str
+    payment_reference: str
     value_on: date | None
 
 

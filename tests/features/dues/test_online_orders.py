@@ -10,15 +10,21 @@ from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.core.roles import Role
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.queries.payments_and_credits import load_called_dues
 from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.ledger.bank_models import BankLine
 from secretariat.features.ledger.models import Payment
 from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.importing.rows import ImportReport, RateAnswer
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.dues_options import load_discounts
+from secretariat.features.members.rules import State
+from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import create_club
 from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.online_orders import (
@@ -61,6 +67,18 @@ class Club:
 
     def import_payments(self, *orders: SampleOrder) -> str:
         return " ".join(self.bank.import_file(build_payments_list(*orders)).order_notes)
+
+    def import_members_as_before(self, order: SampleOrder) -> None:
+        """Leave what version 1.0.0 did: a payment per member in the bank account, and the reference in a field."""
+        former = build_members_list(order, with_gifts=False).replace("Référence commande".encode(), b"Lot")
+        import_members_list(self.app, former)
+        with self.app.store.write("") as unit:
+            for party in unit.session.scalars(select(Party)):
+                party.extra = {"Référence commande": str(order.reference)}
+
+    def find(self, first_name: str) -> int:
+        with self.app.store.read() as unit:
+            return unit.session.scalars(select(Party.id).filter_by(first_name=first_name)).one()
 
     def add_adult(self, first_name: str, last_name: str) -> int:
         import_members_list(self.app, f"Nom;Prénom;Tarif\n{last_name};{first_name};Adulte\n".encode())
@@ -119,8 +137,10 @@ def test_three_files_in_any_order_and_twice_give_the_same_accounts(club: Club, f
 
 
 def test_members_list_alone_makes_one_payment_and_a_gift_of_the_payer(club: Club) -> None:
+    club.app.association.set_feature_enabled("bank", False)
     report = club.import_members(FAMILY)
     assert (report.new_fields, report.warnings) == ((), 0)
+    club.app.association.set_feature_enabled("bank", True)
     import_payout(club.app, OCTOBER, 170)
     assert club.figures() == {"Banque": 170, "Cotisations": 160, "Dons": 10}
     with club.app.store.read() as unit:
@@ -204,11 +224,7 @@ def test_known_order_under_another_name_adds_no_money(club: Club) -> None:
 
 @pytest.mark.parametrize("with_members", [True, False])
 def test_order_imported_without_its_reference_is_not_counted_again(club: Club, with_members: bool) -> None:
-    former = build_members_list(FAMILY, with_gifts=False).replace("Référence commande".encode(), b"Lot")
-    import_members_list(club.app, former)
-    with club.app.store.write("") as unit:
-        for party in unit.session.scalars(select(Party)):
-            party.extra = {"Référence commande": "9001"}
+    club.import_members_as_before(FAMILY)
     if with_members:
         club.import_members(FAMILY, with_gifts=False)
         assert club.figures() == {"Banque": 160, "Cotisations": 160}
@@ -245,3 +261,147 @@ def test_renewal_with_a_code_keeps_a_lasting_discount(club: Club) -> None:
     assert club.dues(2027) == {"Chloé": (207, 207), "David": (80, 80)}
     with club.app.store.read() as unit:
         assert [(discount.percent, discount.year) for discount in load_discounts(unit.session).values()] == [(10, None)]
+
+
+@pytest.mark.parametrize("is_payout_first", [True, False])
+def test_payout_of_a_former_import_is_in_the_bank_once(club: Club, is_payout_first: bool) -> None:
+    club.import_members_as_before(FAMILY)
+    if is_payout_first:
+        import_payout(club.app, OCTOBER, 170)
+    club.import_members(FAMILY, with_gifts=False)
+    if not is_payout_first:
+        import_payout(club.app, OCTOBER, 170)
+    assert club.figures() == {"Banque": 170, "HelloAsso": -10, "Cotisations": 160}
+
+
+@pytest.mark.parametrize("is_locked", [False, True])
+def test_order_that_was_counted_twice_is_corrected_or_reported(club: Club, is_locked: bool) -> None:
+    order = FAMILY._replace(gift=0)
+    club.import_members_as_before(order._replace(reference=0))
+    club.import_payments(order)
+    accept_first_proposals(club.app, *club.bank.unmatched_lines())
+    doubled = club.figures()
+    assert doubled["credits"] == 160
+    if is_locked:
+        club.app.closing.lock(date(2026, 9, 30))
+    assert "deux fois" in " ".join(club.import_members(order).notes)
+    assert club.figures() == (doubled if is_locked else {"HelloAsso": 160, "Cotisations": 160})
+
+
+def test_instalment_is_known_by_its_reference(club: Club) -> None:
+    club.import_members(SPREAD)
+    listed = build_payments_list(SPREAD._replace(instalments=SPREAD.instalments[:2]))
+    club.bank.import_file(listed)
+    redated = listed.replace(b"14/10/2026", b"16/10/2026").replace(b"example.org", b"example.net")
+    assert club.bank.import_file(redated).added_count == 0
+    with pytest.raises(UserError, match="9001"):
+        club.bank.import_file(listed.replace(b"50,00", b"45,00"))
+    same_day = listed.replace(b"90011014", b"777")
+    assert [club.bank.import_file(same_day).added_count for _twice in range(2)] == [1, 0]
+    assert club.figures()["HelloAsso"] == 170
+    club.bank.import_file(redated.replace("10/2026 10:00:00;Payé".encode(), "10/2026 10:00:00;Remboursé".encode()))
+    assert club.figures()["HelloAsso"] == 120
+    assert len(club.app.dues.payments()) == 4
+
+
+def test_instalment_stored_without_its_reference_is_recognised(club: Club) -> None:
+    club.import_payments(SPREAD)
+    with club.app.store.write("") as unit:
+        for line in unit.session.scalars(select(BankLine)):
+            line.payment_reference = ""
+    assert club.bank.import_file(build_payments_list(SPREAD)).added_count == 0
+
+
+@pytest.mark.both_databases
+def test_instalments_to_come_are_not_reminded_until_they_stop(club: Club) -> None:
+    def count_reminders() -> int:
+        return len(club.app.dues.debts_detail().list_debtors_to_remind(is_notice=False))
+
+    club.import_members(SPREAD)
+    club.import_payments(SPREAD._replace(instalments=SPREAD.instalments[:2]))
+    club.go_to(2027, 1, 20)
+    assert count_reminders() == 0
+    club.go_to(2027, 2, 20)
+    assert count_reminders() == 1
+
+
+def test_known_order_leaves_later_changes(club: Club) -> None:
+    order = order_adult(1, "Eva Cazenave", options={"Piano": 150})
+    club.import_members(order)
+    later = "Nom;Prénom;Tarif;Activités\nCazenave;Eva;Enfant;aucune\n".encode()
+    import_members_list(club.app, later, changes_protected_dues=True)
+    assert club.dues()["Eva"] == (80, 80)
+    report = club.import_members(order, order_adult(2, "Hugo Blanc"), changes_protected_dues=True)
+    assert (report.to_change, club.dues()["Eva"]) == (0, (80, 80))
+
+
+def test_order_of_last_season_leaves_the_choices_of_this_one(club: Club) -> None:
+    old = FAMILY._replace(members=[CHLOE._replace(options={"Piano": 150})])
+    other = order_adult(2, "Hugo Blanc", options={"Piano": 150})
+    club.import_members(old)
+    club.go_to(2027, 9, 20)
+    new = FAMILY._replace(reference=3, day=date(2027, 9, 10), members=[CHLOE._replace(rate="Adulte", price=120)])
+    club.import_members(new, other._replace(day=new.day))
+    report = club.import_members(old, other._replace(day=new.day))
+    assert (report.to_change, club.dues(2027)["Chloé"]) == (0, (120, 120))
+
+
+def test_order_follows_a_merge(club: Club) -> None:
+    club.import_members(SPREAD)
+    club.import_payments(SPREAD._replace(instalments=SPREAD.instalments[:1]))
+    club.app.merge.merge(MergeRecords(kept_id=club.add_adult("Dave", "Roux"), absorbed_id=club.find("David")))
+    club.import_members(SPREAD)
+    club.import_payments(SPREAD)
+    assert club.figures() == {"HelloAsso": 170, "Cotisations": 160, "Dons": 10}
+
+
+@pytest.mark.parametrize("with_payments", [True, False])
+def test_order_of_an_erased_member_is_not_counted_again(club: Club, with_payments: bool) -> None:
+    orders = [FAMILY, order_adult(1, "Eva Cazenave")]
+    club.import_members(*orders)
+    if with_payments:
+        club.import_payments(*orders)
+    party_ids = [club.find("Chloé"), club.find("Eva")]
+    for party_id in party_ids:
+        club.app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=NOVEMBER))
+    club.app.anonymise(party_ids)
+    orders.append(order_adult(2, "Hugo Blanc"))
+    club.import_members(*orders)
+    club.import_payments(*orders)
+    assert club.figures() == {"HelloAsso": 410, "Cotisations": 400, "Dons": 10}
+    assert club.bank.unmatched_lines() == ()
+
+
+def test_treasurer_adds_the_money_of_a_list_that_the_secretary_imported(club: Club) -> None:
+    orders = [FAMILY, order_adult(1, "Eva Cazenave", promo=20)]
+    club.app.store.role = Role.SECRETARIAT
+    assert (club.import_members(*orders).to_create, club.figures()) == (3, {})
+    club.app.store.role = Role.MONEY
+    club.import_members(*orders)
+    assert (club.dues()["Eva"], club.figures()["HelloAsso"]) == ((100, 100), 270)
+
+
+def test_typed_cheque_does_not_stop_an_import(club: Club) -> None:
+    party_id = club.add_adult("Hugo", "Blanc")
+    cheque = RecordPayment(
+        party_id=party_id,
+        paid_on=DAY,
+        amount=Decimal(120),
+        method=PaymentMethod.CHEQUE,
+        cheque_number="1234567",
+        bank="LCL",
+    )
+    club.app.dues.record_payment(cheque)
+    listed = "Nom;Prénom;Montant payé;N° chèque;Banque\nBlanc;Hugo;120;1234567;LCL\nHenry;Hana;120;7654321;LCL\n"
+    import_members_list(club.app, listed.encode())
+    assert club.dues() == {"Hugo": (120, 120), "Hana": (120, 120)}
+
+
+def test_orders_and_refunds_after_a_lock_can_be_undone(club: Club) -> None:
+    club.app.closing.lock(date(2026, 9, 30))
+    assert_undoable(club.app, lambda: club.import_payments(SPREAD))
+    assert_undoable(club.app, lambda: club.import_members(SPREAD))
+    assert club.figures() == {"HelloAsso": 170, "Cotisations": 160, "Dons": 10}
+    club.app.closing.lock(date(2026, 11, 20))
+    assert_undoable(club.app, lambda: club.import_payments(SPREAD._replace(status="Remboursé")))
+    assert (club.figures(), club.bank.unmatched_lines()) == ({}, ())

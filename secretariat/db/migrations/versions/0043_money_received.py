@@ -80,6 +80,7 @@ def _add_report_comments() -> None:
 
 
 def _add_online_orders() -> None:
+    op.add_column("bank_line", sa.Column("payment_reference", sa.String(), nullable=False, server_default=""))
     identifier = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
     op.create_table(
         "order_item",
@@ -92,6 +93,7 @@ def _add_online_orders() -> None:
         sa.Column("year", sa.Integer()),
         sa.Column("amount", sa.BigInteger(), nullable=False),
         sa.Column("payment_id", identifier, sa.ForeignKey("payment.id", name="fk_order_item_payment_id")),
+        sa.Column("awaited_until", sa.Date()),
         sa.Column("is_refunded", sa.Boolean(), nullable=False),
         sqlite_autoincrement=True,
     )

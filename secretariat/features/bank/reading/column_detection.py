@@ -72,6 +72,7 @@ class StatementColumns:
     iban: int | None
     email: int | None
     reference: int | None
+    payment_reference: int | None
     ticket: int | None
     campaign_type: int | None
     extra_gift: int | None
@@ -202,12 +203,17 @@ class StatementColumnDetector:
             value_day=self._get("value_day"),
             email=self._get("email"),
             reference=self._get("reference"),
+            payment_reference=self._find_payment_reference() if is_order_list else None,
             row_filter=row_filter,
             account=self._get("account"),
             is_online=is_online,
             fee=fee,
             sale=sale if sale and sale.tariff.position == moves[0].position else None,
         )
+
+    def _find_payment_reference(self) -> int | None:
+        titles = (words - {"de", "du"} for words in self._words)
+        return next((position for position, words in enumerate(titles) if words == {"reference", "paiement"}), None)
 
     def _list(self, key: str) -> list[int]:
         return [position for position, assigned in enumerate(self._keys) if assigned == key]

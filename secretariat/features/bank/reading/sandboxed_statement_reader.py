@@ -181,7 +181,9 @@ class _SectionCollector:
                 section.pending += 1
                 if (order := event.refunded) is not None:
                     day = order.booked_on.isoformat()
-                    section.refunded.append((day, order.amount, order.email, order.reference, order.text))
+                    section.refunded.append(
+                        (day, order.amount, order.email, order.reference, order.text, order.payment_reference)
+                    )
             else:
                 section.unread_count += 1
                 if len(section.unread) < _MAX_REPORTED_LINES:

@@ -126,6 +126,7 @@ def _parse_row(row: Row, columns: StatementColumns) -> StatementEvent | None:
         email=get_cell(cells, columns.email),
         iban=get_cell(cells, columns.iban).replace(" ", ""),
         reference=get_cell(cells, columns.reference),
+        payment_reference="" if ticket or amount <= 0 else get_cell(cells, columns.payment_reference),
         value_on=parse_date_cell(get_cell(cells, columns.value_day), columns.order),
         balance=columns.balance.read(cells) if columns.balance and get_cell(cells, columns.balance.position) else None,
         tariff=amounts[0] if sale else None,

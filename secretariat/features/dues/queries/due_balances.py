@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import name_key_from_normalized, normalize
 from secretariat.db.statement_cache import alias, cache_statement
-from secretariat.features.dues.models import Campaign, Due, Instalment
+from secretariat.features.dues.models import Campaign, Due, Enrolment, Instalment, OrderItem
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
 from secretariat.features.dues.rows import DueChange, DueRow
@@ -125,6 +125,7 @@ def load_due_rows(
             Due.due_on,
             Due.promised_on,
             Due.debited_on,
+            _select_awaited_online_until(),
             Due.is_disputed,
             Due.cancelled_on,
             Due.reason,
@@ -178,6 +179,7 @@ def load_due_rows(
         due_on,
         promised_on,
         debited_on,
+        awaited_online_until,
         is_disputed,
         cancelled_on,
         reason,
@@ -239,6 +241,7 @@ def load_due_rows(
                 else None,
                 promised_on=promised_on,
                 debited_on=debited_on,
+                awaited_online_until=awaited_online_until,
                 is_disputed=is_disputed,
                 kept_until=kept_until,
                 has_left=not is_member,
@@ -316,3 +319,12 @@ def _build_due_subqueries() -> tuple[ColumnElement[Any], ...]:
     has_membership = exists().where(other.party_id == Due.party_id, other.state.not_in(ENDED))
     invoice = select_invoiced(Invoice.number).where(InvoiceItem.receivable_id == Due.id)
     return reminded, held_until, has_membership, invoice.scalar_subquery()
+
+
+@cache_statement
+def _select_awaited_online_until() -> ColumnElement[Any]:
+    enrolment = alias(Enrolment, "ordered")
+    query = select(func.max(OrderItem.awaited_until)).join(enrolment, enrolment.party_id == OrderItem.party_id)
+    return query.where(
+        enrolment.due_id == Due.id, enrolment.year == OrderItem.year, ~OrderItem.is_refunded
+    ).scalar_subquery()

@@ -242,6 +242,9 @@ class DuesPaymentImporter:
     def _tells_of_payments(self) -> bool:
         return bool(self._columns.groups)
 
+    def is_known_order(self, party_id: int, cells: Sequence[str]) -> bool:
+        return False
+
     def read_price(self, cells: Sequence[str]) -> Decimal | None:
         if self._amount_column is None:
             return self._columns.read_price(cells)

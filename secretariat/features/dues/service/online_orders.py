@@ -7,6 +7,7 @@ from functools import cached_property
 
 from sqlalchemy import select
 
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
@@ -15,11 +16,16 @@ from secretariat.db.statement_cache import find_record_by, load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.models import LIST_OPERATION_PREFIX, Enrolment, OrderItem, OrderRefund
-from secretariat.features.dues.queries.online_orders import OnlineOrder, load_orders, load_unlinked_payments
+from secretariat.features.dues.queries.online_orders import (
+    OnlineOrder,
+    UnlinkedPayment,
+    load_orders,
+    load_unlinked_payments,
+)
 from secretariat.features.ledger.bank_matches import acquire_bank_lock, move_to_account
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.commands import SplitDraft
-from secretariat.features.ledger.models import Payment, Refund, Reversal, Split, Transaction
+from secretariat.features.ledger.models import Account, Payment, Refund, Reversal, Split, Transaction
 from secretariat.features.ledger.mutations import (
     allocate_anew,
     move_amounts,
@@ -27,11 +33,11 @@ from secretariat.features.ledger.mutations import (
     replace_splits,
     reverse_payment,
 )
-from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.queries.accounts import load_account_balances, load_category_id
 from secretariat.features.ledger.queries.allocations import Allocation, is_of_payments, load_allocations
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.receiving import IncomingMoney, receive_money_in_bulk
-from secretariat.features.ledger.rules import ZERO, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries import select_absorbed_ids
 from secretariat.features.members.rules import PartyKind
@@ -40,6 +46,8 @@ from secretariat.formats.statements.bank_keywords import parse_campaign_type
 _CORRECTION_PREFIX = "order-correction:"
 """Start of the key of a refund that moved no real money: it takes back instalments that were counted too early."""
 _FORMER_REFERENCE_FIELD = "Référence commande"
+_MAX_MONTHS_BETWEEN_INSTALMENTS = 4
+"""A term, and a month to import it. No list gives the dates to come, and a card may have expired."""
 
 
 class OrderRecorder:
@@ -63,6 +71,8 @@ class OrderRecorder:
         for order, new in zip(orders, listed, strict=True):
             if {item.party_id for item in order.items} & {item.party_id for item in new.items}:
                 raise UserError(N_("Somebody has just imported these orders. Import the file again."))
+        recorded_ids = {item.payment_id for new in listed for item in new.items if item.payment_id}
+        self._cover_former_payouts(recorded_ids)
         # A payment that was matched by its payer's name may be on the due that another order pays.
         released = [self._release_payments(order) for order in orders]
         for order in self._orders.values():
@@ -71,6 +81,8 @@ class OrderRecorder:
         for order, new, payments in zip(orders, listed, released, strict=True):
             order.payer = new.payer or order.payer
             order.items += map(self._add_item, new.items)
+            if payments:
+                self._cancel_former_duplicates(new, recorded_ids)
             for payment in payments:
                 self._give_to_members(order, payment)
             for item in new.items:
@@ -78,6 +90,7 @@ class OrderRecorder:
                     order.payments.append(self._unit.get(Payment, item.payment_id))
             self._follow_payments_list(order)
             self._assume_paid(order, [item for item in new.items if item.payment_id is None])
+            self._await_instalments(order)
 
     def record_payments_list(self, refunded: Iterable[tuple[str, date, Decimal]]) -> None:
         """Record the stored lines of the orders whose members are known.
@@ -91,20 +104,20 @@ class OrderRecorder:
                 order.refunds.append(self._unit.add(OrderRefund(reference=reference, paid_on=paid_on, amount=amount)))
         self._recognise_former_imports()
         for order in self._orders.values():
-            if order.items:
+            if order.items and (order.waiting_lines or order.refunds):
                 self._follow_payments_list(order)
+                self._await_instalments(order)
 
     def _recognise_former_imports(self) -> None:
         """Create the items of the orders that version 1.0.0 imported, which kept their reference in a custom field."""
         unknown = {key: order for key, order in self._orders.items() if order.waiting_lines and not order.items}
         if not unknown:
             return
-        unlinked = load_unlinked_payments(self._session, self._orders.values())
         for party_id, extra in self._session.execute(select(Party.id, Party.extra).order_by(Party.id)).all():
             order = unknown.get(str(extra.get(_FORMER_REFERENCE_FIELD, "")))
             if order is None:
                 continue
-            for payment, year, amount in unlinked.get(party_id, ()):
+            for payment, year, amount in self._unlinked.get(party_id, ()):
                 if year and payment.paid_on == order.lines[0].booked_on and payment not in order.payments:
                     item = OrderItem(
                         reference=order.reference,
@@ -117,6 +130,52 @@ class OrderRecorder:
                     )
                     order.items.append(self._add_item(item))
                     order.payments.append(payment)
+
+    @cached_property
+    def _unlinked(self) -> dict[int, list[UnlinkedPayment]]:
+        return load_unlinked_payments(self._session, self._orders.values())
+
+    def _cover_former_payouts(self, payment_ids: Collection[int]) -> None:
+        """Take out of the bank account the orders that version 1.0.0 put there, if their payout is there too."""
+        payments = [self._unit.get(Payment, payment_id) for payment_id in sorted(payment_ids)]
+        payments = [payment for payment in payments if _is_former_import(payment) and self._is_untouched(payment)]
+        online = find_record_by(self._session, Account.kind, AccountKind.ONLINE) if payments else None
+        if online is None or load_account_balances(self._session)[online.id] >= 0:
+            return
+        first_on = online.opened_on or date.min
+        moved = [payment for payment in payments if payment.account_id != online.id and payment.paid_on >= first_on]
+        for payment in moved:
+            payment.account_id = online.id
+        if moved:
+            note = _(
+                "Online payments of {amount} were moved from the bank to the account “{name}”, so that their payout "
+                "does not count them again.",
+                amount=format_money(_sum_amounts(moved), self._currency),
+                name=online.display_name,
+            )
+            self.notes.append(note)
+
+    def _cancel_former_duplicates(self, order: OnlineOrder, recorded_ids: Collection[int]) -> None:
+        """Cancel what version 1.0.0 took from the list of members for an order that the list of payments paid again."""
+        for item in order.items:
+            for payment, _year, _amount in self._unlinked.get(item.party_id or 0, ()):
+                is_same = (payment.paid_on, payment.amount) == (item.ordered_on, item.amount)
+                if not (is_same and _is_former_import(payment)) or payment.id in recorded_ids:
+                    continue
+                if self._is_untouched(payment):
+                    reverse_payment(self._unit, payment, _("Counted twice"), self._today)
+                    note = _("Order {order} was counted twice. Payment {number} was cancelled.")
+                else:
+                    note = _("Order {order} seems to be counted twice. Check payment {number}.")
+                self.notes.append(note.format(order=order.reference, number=payment.number))
+                break
+
+    def _is_untouched(self, payment: Payment) -> bool:
+        """Return whether no lock, statement or later transaction depends on a payment."""
+        if payment.paid_on < self._open_on or payment.is_cleared:
+            return False
+        links = (Transaction.payment_id, BankMatch.transaction_id)
+        return not any(find_record_by(self._session, link, payment.id) for link in links)
 
     def _add_item(self, item: OrderItem) -> OrderItem:
         # The order enrols the member, even while the first instalments pay only for her brother.
@@ -213,6 +272,18 @@ class OrderRecorder:
                 assumed=format_money(before, self._currency),
             )
             self.notes.append(note)
+
+    def _await_instalments(self, order: OnlineOrder) -> None:
+        """Note until when the rest of an order is left to HelloAsso to collect, so that nobody is reminded of it."""
+        if not (order.is_online and order.lines):
+            return
+        memberships = [item for item in order.items if not (item.is_gift or item.is_refunded)]
+        received = self._sum_received(order.payments) - sum(map(self._sum_gifts, order.payments))
+        until = None
+        if received < _sum_amounts(memberships) and not order.refunds:
+            until = add_months(order.lines[-1].booked_on, _MAX_MONTHS_BETWEEN_INSTALMENTS)
+        for item in memberships:
+            item.awaited_until = until
 
     def _record_instalment(self, order: OnlineOrder, day: date, amount: Decimal, gift: Decimal) -> list[Payment]:
         """Return the payments of one instalment, correcting or adding what is needed; none if the user must decide."""
@@ -435,6 +506,12 @@ class OrderRecorder:
 def _is_imported(order: OnlineOrder, payment: Payment) -> bool:
     """Return whether an import made a payment. One that the user typed is never changed."""
     return payment.reference == order.reference or (payment.operation or "").startswith(LIST_OPERATION_PREFIX)
+
+
+def _is_former_import(payment: Payment) -> bool:
+    """Return whether a card payment that still counts came from a list that was read without its orders."""
+    is_listed = (payment.operation or "").startswith(LIST_OPERATION_PREFIX)
+    return is_listed and payment.method is PaymentMethod.CARD and payment.cancelled_on is None
 
 
 def _sum_amounts(rows: Iterable[OrderItem | BankLine | Transaction | Split | SplitDraft]) -> Decimal:

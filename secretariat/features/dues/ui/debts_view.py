@@ -91,7 +91,9 @@ from secretariat.ui.widgets.table_column import TableColumn
 
 _HOLD_STYLES = {
     **dict.fromkeys((ReminderHoldReason.PROMISED, ReminderHoldReason.UNSENT), ("warn", "part")),
-    **dict.fromkeys((ReminderHoldReason.AT_BANK, ReminderHoldReason.DEBIT), ("info", "wait")),
+    **dict.fromkeys(
+        (ReminderHoldReason.AT_BANK, ReminderHoldReason.DEBIT, ReminderHoldReason.ONLINE), ("info", "wait")
+    ),
     ReminderHoldReason.NO_ADDRESS: ("bad", "act"),
 }
 """The (tone, symbol) of highlighted hold reasons; the others are grey."""

@@ -214,6 +214,8 @@ class MemberImporter:
         self._refs = self._members | {index: -1 - index for index in self._created}
         for index, first in self._repeats.items():
             self._fill_rate(self._drafts[first], self._drafts[index])
+        for index in filter(self._is_known_order, self._members):
+            self._drafts[index].values.pop("category", None)
         self.rates = RateMatcher(unit.session, load_rate_names(unit.session), self._answers.rates, RATE_NAMES_KEY)
         activity_names = self._dues.activity_names if self._dues else ()
         self.activities = RateMatcher(unit.session, activity_names, self._answers.activities, ACTIVITY_NAMES_KEY)
@@ -374,13 +376,25 @@ class MemberImporter:
                 with draft.edit_values():
                     draft.add_note(title, cell)
 
+    def _is_known_order(self, index: int) -> bool:
+        """Return whether a line's order was imported before. Its rate and options may have been changed since."""
+        party_id = self._members.get(self._repeats.get(index, index))
+        if not (party_id and self._dues and self._orders.is_order_list):
+            return False
+        return self._dues.is_known_order(party_id, self._get_cells(index))
+
     def _read_ordered_options(self) -> None:
         taken: dict[int, dict[str, Decimal | None]] = defaultdict(dict)
+        known_refs = set()
         for index in range(len(self._drafts)):
-            if ref := self._refs.get(self._repeats.get(index, index)):
+            ref = self._refs.get(self._repeats.get(index, index))
+            if self._is_known_order(index):
+                known_refs.add(ref)
+            elif ref:
                 taken[ref] |= self._orders.read_options(self._get_cells(index))
         for ref, prices in taken.items():
-            self._options.read_ordered_options(ref, prices, self._orders.option_names)
+            # A second order adds to the first.
+            self._options.read_ordered_options(ref, prices, () if ref in known_refs else self._orders.option_names)
 
     def _read_households(self) -> Iterator[list[int]]:
         """Yield the references of the persons who have the same cell under « Foyer », unless all had it last time."""
