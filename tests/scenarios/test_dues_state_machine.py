@@ -180,6 +180,8 @@ class SeasonMachine(RuleBasedStateMachine):
 
     @rule(name=NAMES, ahead=SEASONS_AHEAD, gift=st.sampled_from([5, 0]))
     def import_order(self, name: str, ahead: int, gift: int) -> None:
+        if not 4 <= self.app.today.month <= 8:
+            ahead = 0  # an order placed before the spring is for the running season
         year = self.model.year + ahead
         record = self.model.records[name]
         planned = deepcopy(self.model).enrol(name, year)

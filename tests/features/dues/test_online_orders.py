@@ -405,3 +405,16 @@ def test_orders_and_refunds_after_a_lock_can_be_undone(club: Club) -> None:
     club.app.closing.lock(date(2026, 11, 20))
     assert_undoable(club.app, lambda: club.import_payments(SPREAD._replace(status="Remboursé")))
     assert (club.figures(), club.bank.unmatched_lines()) == ({}, ())
+
+
+@pytest.mark.parametrize("was_imported", [False, True])
+def test_an_export_for_next_season_does_not_renew_this_seasons_orders(club: Club, was_imported: bool) -> None:
+    if was_imported:
+        import_members_list(club.app, build_members_list(FAMILY))
+    else:
+        import_members_list(club.app, "Prénom;Nom;Tarif\nChloé;Petit;Enfant\nDavid;Petit;Enfant\n".encode())
+    club.go_to(2027, 6, 25)
+    june = order_adult(9100, "Hana Henry")._replace(day=date(2027, 6, 20))
+    import_members_list(club.app, build_members_list(FAMILY, june), year=2027)
+    assert [row.name for row in club.app.dues.season_list(2027).rows if row.is_enrolled] == ["Hana Henry"]
+    assert club.app.dues.season_list(2026).totals.received == 160

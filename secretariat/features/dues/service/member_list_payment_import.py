@@ -283,7 +283,7 @@ class DuesPaymentImporter:
                 found.clear()
         is_named = self._answers.year is not None and self._source.may_set_amounts
         payer_refs = [ref for account in self._accounts.values() if account.year == year for ref in account.refs]
-        enrolments.choose_members(self._lines if is_named else amounts, payer_refs)
+        enrolments.choose_members(self._list_renewing_refs() if is_named else amounts, payer_refs)
         if (amounts or is_named) and enrolments.total:
             total = format_money(enrolments.total, self._currency)
             self.notes.insert(
@@ -305,6 +305,10 @@ class DuesPaymentImporter:
                 hashes=hashes.get(position, ()),
             )
             yield position, preview
+
+    def _list_renewing_refs(self) -> Collection[int]:
+        """Return the members whom the list enrols because the user named its season."""
+        return self._lines
 
     def _read_lines(self, lines: Iterable[ListedMember]) -> dict[int, list[Decimal]]:
         """Keep the first line of each member whose due the list may affect, and return the amounts due by reference."""
@@ -801,8 +805,9 @@ class DuesPaymentImporter:
 
     def _list_party_ids(self, year: int, refs: set[int], new_ids: Mapping[int, int]) -> set[int]:
         """Return whom to enrol for some references: a whole household for a new due, else only those who are listed."""
-        sharers = {ref for due in self._get_season(year).list_dues(refs) if not due.states for ref in due.refs}
-        return {new_ids.get(ref, ref) for ref in sharers | (refs & self._lines.keys())}
+        listed = refs & self._lines.keys()
+        sharers = {ref for due in self._get_season(year).list_dues(listed) if not due.states for ref in due.refs}
+        return {new_ids.get(ref, ref) for ref in sharers | listed}
 
     def _enrol_payers(self, unit: WriteUnit, new_ids: Mapping[int, int], paid_on: date) -> dict[int, str]:
         reasons: dict[int, str] = {}

@@ -1,7 +1,7 @@
 """Preview the orders in HelloAsso's list of members, and hand the new ones to ``OrderRecorder`` (decision 080)."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -48,6 +48,7 @@ class OrderListImporter(DuesPaymentImporter):
         self._unlinked = load_unlinked_payments(session, known)
         self._claimed: dict[tuple[int, int], Decimal] = defaultdict(Decimal)  # by (payment id, member)
         self._listed: dict[str, OnlineOrder] = {}
+        self._renewing_refs: set[int] = set()
         self._refunded_item_ids: set[int] = set()
 
     @cached_property
@@ -78,6 +79,10 @@ class OrderListImporter(DuesPaymentImporter):
         if entry is None or entry.year != self._period.year or self._is_known(reference, line):
             return False
         return not self._may_be_renewal(line, entry)
+
+    def _list_renewing_refs(self) -> Collection[int]:
+        """Leave out the orders of earlier seasons, which an export may hold too."""
+        return self._renewing_refs
 
     def _read_entry(self, cells: Sequence[str]) -> ParsedDuesEntry | None:
         """Return the payment on a line, or None if its reference, status, date, amount or method is not understood."""
@@ -149,6 +154,8 @@ class OrderListImporter(DuesPaymentImporter):
             self._known_count += 1
             used += self.columns
             return
+        if entry is None or entry.year == self._period.year:
+            self._renewing_refs.update((member.ref, *member.couple))
         if entry is None:
             used.clear()
             warning = _(
