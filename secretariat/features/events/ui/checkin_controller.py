@@ -28,6 +28,7 @@ from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.ui.checkin_widgets import CheckInResultBanner
 from secretariat.features.events.ui.participant_actions import ParticipantActions
 from secretariat.features.events.ui.shared import checkin_messages
+from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.permissions import needs
@@ -147,7 +148,7 @@ class EventCheckInController(QObject):
         for row in self.detail.registrations if self.detail is not None else ():
             if row.id == registration_id:
                 self._result.hide()
-                self._participant_actions.record_payment(row)
+                self._participant_actions.record_payment(row, method=PaymentMethod.CASH)
 
     def _finish_with_message(self, message: checkin_messages.CheckInMessage) -> None:
         self.show_message(message)

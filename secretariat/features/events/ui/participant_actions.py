@@ -26,7 +26,7 @@ from secretariat.features.events.ui.event_and_participant_columns import sort_pa
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute, NewTransactionRoute, TransactionsRoute
 from secretariat.features.ledger.rows import TransactionFilter
-from secretariat.features.ledger.rules import CategoryKind
+from secretariat.features.ledger.rules import CategoryKind, PaymentMethod
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList
@@ -221,11 +221,11 @@ class ParticipantActions(QObject):
         open_registration_form(self._page, detail, row)
 
     @needs(Permission.MONEY)
-    def record_payment(self, row: RegistrationRow) -> None:
+    def record_payment(self, row: RegistrationRow, *, method: PaymentMethod | None = None) -> None:
         """Open the payment form for a place."""
         from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 
-        open_payment_form(self._page, self._context, receivable_id=row.receivable_id)
+        open_payment_form(self._page, self._context, receivable_id=row.receivable_id, method=method)
 
     @needs(Permission.MONEY)
     def refund(self, detail: EventDetail, row: RegistrationRow) -> None:

@@ -290,7 +290,7 @@ def test_the_door_says_what_is_left_to_pay_and_notes_it(
     hands.press("Return")
     assert door.result.detail.text().startswith("45,00\u00a0€ à payer")
     hands.click(door.result.next)
-    hands.press("Down", "Ctrl+Return")
+    hands.press("Ctrl+Return")
     (row,) = app.events.registrations(1)
     assert (row.left, row.payments[-1].method, row.payments[-1].on) == (0, "cash", date(2027, 6, 15))
 
