@@ -182,13 +182,18 @@ def test_columns_are_chosen_by_a_right_click_kept_over_a_restart_and_restored(
 
 
 def test_a_double_click_and_entree_open_the_row(opened: MainWindow, qtbot: QtBot) -> None:
+    def close_dialog() -> None:
+        settle(opened)
+        if dialog := QApplication.activeModalWidget():
+            dialog.close()
+
     for name in LISTS:
         view = show_list(opened, name)
         row = next(row for row in view.shown_rows())
         view.select_id(row.id)
         with qtbot.waitSignal(view.activated_row):
             qtbot.keyClick(view, Qt.Key.Key_Return)
-        settle(opened)
+        close_dialog()
         columns = view.rows_model().columns
         main = next(at for at, column in enumerate(columns) if column.kind in ("strong", "two_lines"))
         view.select_id(row.id)
@@ -196,7 +201,7 @@ def test_a_double_click_and_entree_open_the_row(opened: MainWindow, qtbot: QtBot
         with qtbot.waitSignal(view.activated_row):
             QTest.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, pos=point)
             QTest.mouseDClick(view.viewport(), Qt.MouseButton.LeftButton, pos=point)
-        settle(opened)
+        close_dialog()
 
 
 def test_cells_are_written_for_people(listed: RowTableView) -> None:
