@@ -288,7 +288,7 @@ def _describe_unsent_calls(detail: CampaignDetail) -> str:
     """Say who is left to write to while no call letter was written; empty if invoices took the place of them all."""
     if not any(due.is_invoice_mailed for due in detail.rows):
         return _("No request has been sent yet")
-    count = sum(due.balance > 0 and not (due.is_invoice_mailed or due.has_left) for due in detail.rows)
+    count = sum(due.unpaid > 0 and not (due.is_invoice_mailed or due.has_left) for due in detail.rows)
     if not count:
         return ""
     return ngettext(

@@ -36,7 +36,8 @@ class InvoiceLetters(LetterCorrespondence):
         """Build the template values for the invoice's number, amounts, deadline and credit note details."""
         invoice = self.invoices[addressee.party_id]
         debt = self.debts[addressee.party_id]
-        day, paid = invoice.cancelled_issue_on, debt.paid
+        day = invoice.cancelled_issue_on
+        paid = debt.handed_in
         return {
             "invoice": invoice.number,
             "invoice_total": self._format_money(invoice.total),
@@ -44,7 +45,8 @@ class InvoiceLetters(LetterCorrespondence):
             "owed": self._format_money(invoice.total - paid) if invoice.total > paid else "",
             "pay_by": format_date(invoice.due_on) if invoice.due_on > invoice.issued_on else "",
             "for_dues": debt.is_due,
-            "still_owed": self._format_money(debt.balance) if debt.balance > 0 else "",
+            "still_owed": self._format_money(debt.unpaid) if debt.unpaid > 0 else "",
+            "cheques_held": debt.held > 0,
             "in_euros": self.stationery.association.currency == "EUR",
             "cancelled_invoice": _("{number} of {date}", number=invoice.cancels, date=format_date(day)) if day else "",
             "credit_reason": invoice.reason.rstrip(". "),
@@ -115,10 +117,10 @@ class InvoiceLetters(LetterCorrespondence):
         """Build the parties block, the amounts table or, if money is owed, the payment instructions."""
         invoice = self.invoices[addressee.party_id]
         debt = self.debts[addressee.party_id]
-        if placeholder == PAYMENT_INSTRUCTIONS and invoice.total > debt.paid:
+        if placeholder == PAYMENT_INSTRUCTIONS and invoice.total > debt.handed_in:
             # A bank cuts a long label, which would then name only some of the places.
             reference = invoice.number if invoice.receivable_ids[1:] else f"{invoice.number} {debt.reference}"
-            return build_payment_instructions(self.stationery.association, invoice.total - debt.paid, reference)
+            return build_payment_instructions(self.stationery.association, invoice.total - debt.handed_in, reference)
         return (
             self._build_parties_block(invoice)
             if placeholder == PARTIES

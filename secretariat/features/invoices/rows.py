@@ -66,9 +66,18 @@ class InvoicedDebt:
     amount: Decimal
     paid: Decimal
     balance: Decimal
+    held: Decimal  # the part of the balance that cheques kept for later cover
     last_paid_on: date | None
     is_invoiceable: bool  # something is asked, and it is not a grant
     non_member: DebtorDetails | None = None  # loaded by ``InvoicesService.debts`` only
+
+    @property
+    def handed_in(self) -> Decimal:
+        return self.paid + self.held
+
+    @property
+    def unpaid(self) -> Decimal:
+        return self.balance - self.held
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -40,6 +40,7 @@ def combine_debts(debts: Sequence[InvoicedDebt]) -> InvoicedDebt:
         amount=sum((debt.amount for debt in debts), ZERO),
         paid=sum((debt.paid for debt in debts), ZERO),
         balance=sum((debt.balance for debt in debts), ZERO),
+        held=sum((debt.held for debt in debts), ZERO),
         last_paid_on=max((debt.last_paid_on for debt in debts if debt.last_paid_on), default=None),
         is_invoiceable=any(debt.is_invoiceable for debt in debts),
     )

@@ -112,7 +112,7 @@ def load_debts(session: Session, *conditions: ColumnElement[bool]) -> list[Invoi
     """Load the matching receivables in order of reference."""
     balances = BalanceSql(Receivable, LATEST, *conditions)
     query = balances.select(
-        Receivable, Party.name, balances.amount, balances.paid, balances.balance, balances.last_paid_on
+        Receivable, Party.name, balances.amount, balances.paid, balances.balance, balances.held, balances.last_paid_on
     )
     query = query.outerjoin(Party, Party.id == Receivable.party_id).order_by(Receivable.reference)
     return [
@@ -126,11 +126,12 @@ def load_debts(session: Session, *conditions: ColumnElement[bool]) -> list[Invoi
             amount=amount,
             paid=paid,
             balance=balance,
+            held=min(held, max(balance, ZERO)),
             last_paid_on=last_paid_on,
             is_invoiceable=amount > 0 and row.cancelled_on is None and row.kind is not ReceivableKind.GRANT,
             non_member=None,
         )
-        for row, name, amount, paid, balance, last_paid_on in session.execute(query).all()
+        for row, name, amount, paid, balance, held, last_paid_on in session.execute(query).all()
     ]
 
 
@@ -349,7 +350,10 @@ class InvoicesService(LetterServiceBase):
                 return
             if invoice.received is not None:
                 debt_at_issue = replace(
-                    letters.debts[party_id], paid=invoice.received[0], last_paid_on=invoice.received[1]
+                    letters.debts[party_id],
+                    paid=invoice.received[0],
+                    held=invoice.held,
+                    last_paid_on=invoice.received[1],
                 )
                 letters = replace(letters, debts={party_id: debt_at_issue})
         letters.write_pages(target, letters.addressees, (), progress)
@@ -419,6 +423,7 @@ def _issue_invoice(
         "traders": _build_traders(association, party) if command.taxation.is_vat else [],
         "lines": [[text, str(net)] for (text, _amount), net in zip(lines, nets, strict=True)],
         "received": [str(debt.paid), debt.last_paid_on.isoformat() if debt.last_paid_on else None],
+        "held": str(debt.held),
     }
     invoice = unit.add(
         Invoice(

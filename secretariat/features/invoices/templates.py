@@ -31,6 +31,9 @@ DUES_INVOICE = TemplateType(
                 if_not=N_("it is to be paid at once"),
             ),
             "for_dues": MergeField(if_so=N_("the invoice is for dues"), if_not=N_("the invoice is for something else")),
+            "cheques_held": MergeField(
+                if_so=N_("cheques are kept for later"), if_not=N_("no cheque is kept for later")
+            ),
             "in_euros": MergeField(if_so=N_("the dues are in euros"), if_not=N_("the dues are not in euros")),
         },
         MergeFieldOrigin.DUES,

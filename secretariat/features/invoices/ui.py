@@ -74,7 +74,7 @@ class InvoicesPage(ListPage[ListedInvoice]):
         columns.add_name("name", _("Name"), lambda row: row.invoice.name)
         columns.add_text("reference", _("Reference"), lambda row: row.debt.reference, width=136, kind="muted")
         columns.add_number("total", _("Total"), lambda row: row.signed_total, _format_total, width=120)
-        columns.add_status("state", pgettext("dues", "State"), _get_status, width=130)
+        columns.add_status("state", pgettext("dues", "State"), _get_status, width=150)
 
     def list_filters(self) -> list[tuple[str, str, Callable[[ListedInvoice], bool]]]:
         return [
@@ -173,6 +173,8 @@ def _get_status(row: ListedInvoice) -> PillSpec:
         return PillSpec(text=_("Credit note"), tone="plum")
     if row.invoice.cancelled_by:
         return PillSpec(text=pgettext("invoice", "Cancelled"))
+    if row.debt.held and not row.debt.unpaid:
+        return PillSpec(text=_("Cheques handed in"), tone="info", sign="done")
     if row.debt.balance > 0:
         return PillSpec(text=pgettext("dues", "To collect"), tone="info", sign="wait")
     return PillSpec(text=pgettext("invoice", "Paid"), tone="ok", sign="done")

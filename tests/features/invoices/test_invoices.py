@@ -589,3 +589,23 @@ def test_a_club_sends_an_invoice_to_somebody_who_owes_no_dues(app: Application) 
     invoice = invoice_place(app, register_for_training(app), debtor)
     send(app, app.service(InvoicesService).prepare_invoices([invoice.id]), invoice.party_id)
     assert accept(app)
+
+
+def test_no_invoice_or_receipt_asks_for_what_held_cheques_cover(
+    app: Application, members: dict[str, int], tmp_path: Path
+) -> None:
+    service = app.service(InvoicesService)
+    party_id = members["Écume"]
+    later = app.today + timedelta(days=30)
+    pay(app, party_id, "100", paid_on=app.today)
+    payment_id = app.dues.payments()[0].id
+    pay(app, party_id, str(due_of(app, party_id).balance - 70), method="cheque", deposit_from=later)
+    ids = issue(app, party_id)
+    for text in read_letter_texts(app.dues_letters.prepare_receipts([payment_id]), party_id):
+        assert "Il reste 70,00 € à régler" in text
+
+    pay(app, party_id, "70", method="cheque", deposit_from=later)
+    assert "le reste, soit 70,00 €" in printed(app, ids[0], tmp_path / "as issued.pdf")
+    for text in read_letter_texts(service.prepare_invoices(ids), party_id):
+        assert "Elle sera acquittée à l’encaissement" in text
+        assert "Comment payer" not in text

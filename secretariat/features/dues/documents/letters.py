@@ -324,7 +324,7 @@ class ReceiptLetters(LetterCorrespondence):
             "dues": format_dues_phrase(payer.dues, payer.reader),
             "credit": self._format_money(credit) if self.is_member(addressee) else "",  # others have no next dues
             "gift": self._format_money(sum((payment.gift for payment in payer.payments), ZERO)),
-            "owed": self._format_money(sum((due.balance for due in payer.dues), ZERO)),
+            "owed": self._format_money(sum((due.unpaid for due in payer.dues), ZERO)),
         }
 
     @property

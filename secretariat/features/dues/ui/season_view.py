@@ -435,7 +435,7 @@ class SeasonView(QWidget):
             year=season.label,
         )
         # Housemates share a debt, which counts once.
-        if debts := {due.id: due.balance for member in members for due in member.earlier_dues}:
+        if debts := {due.id: due.unpaid for member in members for due in member.earlier_dues if due.unpaid}:
             amount = format_money(sum(debts.values(), ZERO), season.currency)
             text += " " + _("{amount} is still owed for earlier seasons.", amount=amount)
         # Those who are not coming back next season stay members until it starts.

@@ -80,6 +80,7 @@ def load_invoice_rows(
             cancelled_by=credited or "",
             traders=tuple(invoice.particulars.get("traders", ())),
             received=_parse_received(invoice.particulars.get("received")),
+            held=Decimal(invoice.particulars.get("held", 0)),
         )
         for (invoice, cancels, day, credited), covered_ids in covered.items()
     )

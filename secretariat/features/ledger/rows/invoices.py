@@ -35,6 +35,7 @@ class InvoiceRow:
     traders: tuple[Mapping[str, Any], ...] = field(default=(), hash=False)  # seller and buyer, where VAT is charged
     # (paid at issue, last payment date); None on older invoices
     received: tuple[Decimal, date | None] | None = None
+    held: Decimal = Decimal(0)  # what cheques kept for later covered at issue
 
     @property
     def total(self) -> Decimal:
