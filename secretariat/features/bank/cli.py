@@ -33,6 +33,7 @@ from secretariat.features.bank.rules.matching_types import (
 )
 from secretariat.features.bank.text import (
     QUESTIONS,
+    describe_balance_check,
     format_accepted_lines,
     format_bank_amount,
     format_bank_import_result,
@@ -420,13 +421,15 @@ def list_bank_lines(context: CommandContext, arguments: Any) -> None:
 
 
 def check_statements(context: CommandContext, arguments: Any) -> None:
-    """Print the bank accounts and the gaps in their statements; exit with code 1 if there is a gap."""
+    """Print the bank accounts with their gaps and their balance check; exit with code 1 if there is a gap."""
     bank = _get_service(context.app)
     accounts, missing = bank.accounts(), bank.statement_issues()
+    checks = [(detail.account.name, *describe_balance_check(detail)) for detail in bank.detail().accounts]
     if arguments.json:
         echo_json(
             {
                 "accounts": accounts,
+                "checks": [{"account": name, "agrees": tone == "ok", "message": text} for name, tone, text in checks],
                 "missing": [
                     {
                         "account": gap.account.name,
@@ -454,8 +457,9 @@ def check_statements(context: CommandContext, arguments: Any) -> None:
         )
         for gap in missing:
             echo_error(f"{gap.account.name} : {format_statement_issue(gap)}")
-        if accounts and not missing:
-            echo(_("Nothing is missing."))
+        for name, _tone, text in checks:
+            if all(gap.account.name != name for gap in missing):
+                echo(f"{name}\u00a0: {text}")
     if missing:
         raise CommandFailedError
 

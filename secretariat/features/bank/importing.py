@@ -23,7 +23,7 @@ from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, store_attachment
 from secretariat.db.bulk_insert import iter_id_ranges
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_currency, load_first_unlocked_date
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.bank.rows import StatementImportResult
 from secretariat.features.bank.rules import find_opening_balance, is_same_account
 from secretariat.features.bank.rules.line_text_parsing import TICKET_PATTERN, are_line_texts_compatible
@@ -253,8 +253,8 @@ class DuplicateLineDetector:
                 new.append(line)
         return new
 
-    def iter_refund_lines(self, section: StatementSection) -> Iterator[StatementLine]:
-        """Yield a debit, on the file's last date, for each stored order that the file marks as refunded."""
+    def iter_refund_lines(self, section: StatementSection, today: date) -> Iterator[StatementLine]:
+        """Yield a debit, on the day of the import, for each stored order that the file marks as refunded."""
         for day, amount, email, reference, order_text, payment_reference in section.refunded:
             same = select(BankLine).filter_by(email=email, reference=reference, booked_on=date.fromisoformat(day))
             same = same.where(BankLine.statement_id.in_(self._is_same_layout))
@@ -266,7 +266,8 @@ class DuplicateLineDetector:
             candidates = self._session.scalars(same.where(condition).order_by(BankLine.text != order_text, BankLine.id))
             if (paid := next((line for line in candidates.all() if line.id not in self._paired_ids), None)) is not None:
                 self._paired_ids.add(paid.id)
-                on, text = max(section.last_on or date.min, paid.booked_on), _("Refunded: {text}", text=paid.text)
+                on = max(today, paid.booked_on)
+                text = _("Refunded: {text}", text=paid.text)
                 yield StatementLine(
                     -paid.id, on, -int(paid.amount * 100), text, paid.payer, "", email, reference, "", None
                 )
@@ -338,6 +339,10 @@ class AmbiguousAccountError(UserError):
     """Raised when a file's account is unknown or cannot be inferred from its lines."""
 
 
+class NewAccountError(AmbiguousAccountError):
+    """Raised when a file's account number or currency suggests an account that does not exist yet."""
+
+
 class ImplausibleStatementError(UserError):
     """Raised when a file has a date far in the future, cents in francs, or a known order with other amounts."""
 
@@ -386,6 +391,8 @@ class StatementImporter:
         self._statements: dict[int, BankStatement] = {}
         self._added = [0] * len(file.sections)
         self._signs: set[bool] = set()
+        self._today = load_today(unit)
+        self._has_new_refunds = False
 
     def import_lines(self, progress: Progress, duplicates_answer: str = "") -> tuple[StatementImportResult, ...]:
         """Insert the new lines and return one result per section of the file. Can be cancelled.
@@ -424,11 +431,13 @@ class StatementImporter:
         for index, section in enumerate(sections):
             rest = detectors[index].resolve_deferred(are_same=duplicates_answer == "same")
             instalments[index].identify_refunds(section)
-            for refund in detectors[index].iter_refund_lines(section):
+            for refund in detectors[index].iter_refund_lines(section, self._today):
                 rest.append(refund)
                 section.count, section.total = section.count + 1, section.total + refund.amount
                 section.pending -= 1
-                section.first_on, section.last_on = section.first_on or refund.booked_on, refund.booked_on
+                section.first_on = min(section.first_on or date.max, refund.booked_on)
+                section.last_on = max(section.last_on or date.min, refund.booked_on)
+                self._has_new_refunds |= not self._load_ids_by_fingerprint(index, [refund])
             # an account listed twice in the file defers each line twice
             for start in range(0, len(rest), _BATCH_SIZE):
                 existing_ids = self._load_ids_by_fingerprint(index, block := rest[start : start + _BATCH_SIZE])
@@ -468,6 +477,10 @@ class StatementImporter:
             for day, amount, _email, reference, text, _payment_reference in section.refunded
             if amount > 0 and not TICKET_PATTERN.search(text)
         )
+        if self._has_new_refunds:
+            recorder.note_refund_date()
+        if any(self._added):
+            recorder.note_unknown_members()
         return recorder.notes
 
     def store_original(self, content: bytes) -> None:
@@ -512,7 +525,7 @@ class StatementImporter:
         if self._chosen_account is not None and len({other.number for other in self._file.sections}) == 1:
             if not self._is_currency_compatible(self._chosen_account, section):
                 message = N_("This statement is in {currency}, unlike “{name}”. Add an account for it.")
-                raise AmbiguousAccountError(message, currency=section.currency, name=self._chosen_account.display_name)
+                raise NewAccountError(message, currency=section.currency, name=self._chosen_account.display_name)
             return self._take_over(self._chosen_account, section)
         if (
             not section.number
@@ -523,7 +536,7 @@ class StatementImporter:
         if not self._may_add_account:
             names = _format_names([*self._existing_accounts, *self._unused_accounts])
             if section.number:
-                raise AmbiguousAccountError(
+                raise NewAccountError(
                     N_("This statement is for an unknown account ({number}). Add it, or choose from: {names}."),
                     number=section.number,
                     names=names,
@@ -531,8 +544,8 @@ class StatementImporter:
             if len(self._existing_accounts) == 1 and not self._unused_accounts:
                 raise AmbiguousAccountError(
                     N_(
-                        "This file names no account and does not follow the statements of “{name}”. Is it for another"
-                        " account?"
+                        "This file does not follow the statements of “{name}”. A month may be missing in between. "
+                        "Which account is it for?"
                     ),
                     name=names,
                 )

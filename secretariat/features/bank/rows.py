@@ -174,11 +174,22 @@ class BankReconciliation:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class BankAccountDetail:
-    """Hold an account with its statements, oldest unmatched lines and latest matched lines.
+class OnlineTotals:
+    """Hold the ledger's sum for an online account: opening + received − paid out = balance."""
 
-    For HelloAsso, ``paid_out_on`` is the date on which the bank received the latest file's total, less its ``fees``.
-    """
+    opening: Decimal
+    paid_out: Decimal
+    balance: Decimal
+
+    @property
+    def received(self) -> Decimal:
+        """Return the payments less refunds and fees."""
+        return self.balance + self.paid_out - self.opening
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BankAccountDetail:
+    """Hold an account with its statements, oldest unmatched lines and latest matched lines."""
 
     account: BankAccountRow
     currency: str
@@ -189,8 +200,7 @@ class BankAccountDetail:
     matched: tuple[ReconciliationLineRow, ...]
     findings: tuple[AccountFinding, ...]
     reconciliation: BankReconciliation | None  # None for HelloAsso and in another currency
-    paid_out_on: date | None
-    fees: tuple[Decimal, ...]
+    online_totals: OnlineTotals | None  # None for a bank and in another currency
 
     @property
     def unknown_payer_lines(self) -> list[ReconciliationLineRow]:

@@ -18,7 +18,9 @@ from secretariat.core.locale_formatting import (
 from secretariat.core.money import EUR, XPF, Currency
 from secretariat.features.bank.rows import (
     AccountFinding,
+    BankAccountDetail,
     BankImportResult,
+    BankReconciliation,
     ReconciliationLineRow,
     StatementImportResult,
 )
@@ -99,6 +101,63 @@ def format_statement_issue(account_finding: AccountFinding) -> str:
             last=last,
         )
     return _("{said}, and the balance differs by {amount}.", said=message, amount=amount) if amount else f"{message}."
+
+
+def describe_balance_check(detail: BankAccountDetail) -> tuple[str, str]:
+    """Return ``(tone, message)`` for the check of an account's balance.
+
+    The tone is ``ok`` only if the check was possible and passed.
+    """
+    last = detail.statement
+    warnings = list(map(format_statement_issue, detail.findings[-2:]))
+    if last is not None and last.unread_count:
+        warnings.append(
+            ngettext(
+                "{count} line of “{file}” could not be read. Download it again.",
+                "{count} lines of “{file}” could not be read. Download it again.",
+                last.unread_count,
+                file=last.file_name,
+            )
+        )
+    if warnings:
+        return "warn", " ".join(warnings)
+    if detail.online_totals is not None:
+        if detail.online_totals.balance < 0:
+            return "warn", _("This account is below zero: payments are missing, or a refund came after its payout.")
+        return "", _("Compare this balance with the one on the website.")
+    if detail.reconciliation is None:
+        return "", _("This account is in another currency and is not part of your books.")
+    if last is None or last.closing is None:
+        return "warn", _("The file gives no balance. Enter it to check for missing transactions.")
+    if detail.waiting_count:
+        return "", _("The balance will be checked once all lines are matched.")
+    return _describe_reconciliation(detail.reconciliation, detail.currency)
+
+
+def _describe_reconciliation(reconciliation: BankReconciliation, currency: str) -> tuple[str, str]:
+    if difference := reconciliation.difference:
+        return "warn", _(
+            "Your accounts differ from the bank by {amount}. Check the opening balance, the ignored lines and the "
+            "transactions ticked by hand.",
+            amount=format_bank_amount(abs(difference), currency),
+        )
+    if reconciliation.overdue:
+        return "warn", ngettext(
+            "{count} transaction should be on a statement by now. Check its account, and that it was not "
+            "entered twice.",
+            "{count} transactions should be on a statement by now. Check their account, and that they were not "
+            "entered twice.",
+            len(reconciliation.overdue),
+        )
+    if not reconciliation.has_two_balances:
+        return "", _("The balance is saved. It will be used to check the next statement.")
+    if reconciliation.outstanding:
+        return "ok", ngettext(
+            "Your accounts agree with the bank, allowing for {count} transaction not yet on the statement.",
+            "Your accounts agree with the bank, allowing for {count} transactions not yet on the statement.",
+            len(reconciliation.outstanding),
+        )
+    return "ok", _("Your accounts agree with the bank.")
 
 
 def build_duplicates_question(pairs: Sequence[tuple[BankMovement, str]], currency: str) -> StatementQuestion:

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.atomic_write import make_folder_beside, write_atomically
 from secretariat.core.errors import InfrastructureError, NotFoundError, UserError
 from secretariat.core.i18n import N_
-from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.untrusted_files import write_untrusted_file
@@ -23,13 +23,19 @@ from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.models import PeriodLock
-from secretariat.features.association.queries import load_and_hold_active_locks, load_locked_until, load_logo
+from secretariat.features.association.queries import (
+    load_and_hold_active_locks,
+    load_currency,
+    load_locked_until,
+    load_logo,
+)
 from secretariat.features.closing import queries
 from secretariat.features.closing.commands import SetAccountNumbers, UnlockAccounts
 from secretariat.features.closing.documents import AccountantArchive
 from secretariat.features.closing.models import AccountantExport, AccountNumber
+from secretariat.features.closing.queries.closing_checks import find_balance_issues
 from secretariat.features.closing.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
-from secretariat.features.closing.text import format_accounting_period
+from secretariat.features.closing.text import format_accounting_period, format_closing_issue
 from secretariat.features.ledger.models import Account
 from secretariat.features.ledger.queries.accounts import load_account_balances
 from secretariat.features.ledger.queries.entries import load_accounting_basis
@@ -118,6 +124,13 @@ class ClosingService(PeriodLockActions):
     """Derive the accounts, export them for the accountant and lock periods."""
 
     account_numbers = query_method(queries.load_account_numbers)
+
+    def balance_warnings(self, span: AccountingPeriod) -> list[str]:
+        """Return a sentence for each reason to doubt the balances of a period."""
+        with self._store.read() as unit:
+            currency = load_currency(unit.session).code
+            issues = find_balance_issues(unit.session, span, self._today(unit))
+        return [join_details(*format_closing_issue(issue, currency)) for issue in issues]
 
     def accounts(self, span: AccountingPeriod | None = None) -> PeriodAccounts:
         """Return the accounts of a period; by default last year while it awaits closing, else this year."""

@@ -374,7 +374,7 @@ def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[Todo
             route=NewDepositSlipRoute(),
         )
     for cheque in waiting.kept:
-        if cheque.spare or (cheque.until - today).days <= 7:
+        if cheque.spare or (cheque.id not in waiting.ids and (cheque.until - today).days <= 7):
             yield TodoItem(
                 key=f"kept:{cheque.id}",
                 urgency=Urgency.TODAY if cheque.until <= today else Urgency.WEEK,

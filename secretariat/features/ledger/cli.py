@@ -14,7 +14,7 @@ from secretariat.cli.command_context import (
     check_document_path,
     parse_year_argument,
 )
-from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
+from secretariat.cli.console import echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
@@ -103,8 +103,9 @@ def print_report(context: CommandContext, arguments: Any) -> None:
         finance.write_report_pdf(report, check_document_path(arguments.pdf, ending=".pdf"))
     if arguments.xlsx:
         finance.write_report_workbook(report, check_document_path(arguments.xlsx, ending=".xlsx"))
+    warnings = context.app.closing.balance_warnings(report.period)
     if arguments.json:
-        echo_json(_build_report_json(report))
+        echo_json(_build_report_json(report) | {"warnings": warnings})
         return
     for line in (format_report_title(report), format_report_dates(report), describe_basis(report)):
         echo(line)
@@ -121,6 +122,8 @@ def print_report(context: CommandContext, arguments: Any) -> None:
         echo("")
         for text in report.comment.splitlines():
             echo(text)
+    for warning in warnings:
+        echo_error(warning)
 
 
 def _build_report_json(report: FinancialReport) -> dict[str, object]:

@@ -60,7 +60,7 @@ class SideForm(SidePanel):
             entry.add(label(sentence, "small", wrap=True))
         entry.add(form)
         self.submit_button = button(verb, "primary", icon="check", on=self.submit)
-        buttons = row(self.submit_button, KeyCap("Ctrl+Return"), None, button(_("Give up"), "link", on=self.discard))
+        buttons = row(self.submit_button, KeyCap("Ctrl+Return"), None, button(_("Cancel"), "link", on=self.discard))
         if not is_long:
             entry.add(self.strip, buttons)
         self.add_section(entry, rule=False)

@@ -160,8 +160,8 @@ def test_credits_alone_need_no_question_where_a_balance_or_an_earlier_file_tells
 def test_the_fees_of_online_payments_are_lines_and_the_transfer_is_what_is_left(bank: Application) -> None:
     take(bank, "Date;Nom;Email;Montant;Frais\n14/04/2026;Aubert;claire@abeille.example;60,00;1,15\n")
     take(bank, "Date;Libellé;Débit;Crédit\n20/04/2026;VIR HELLOASSO;;58,85\n")
-    _account, online = bank.service(BankService).detail().accounts
-    assert (online.fees, online.paid_out_on) == ((Decimal("-1.15"),), date(2026, 4, 20))
+    amounts = [row.line.amount for row in bank.service(BankService).unmatched_lines()]
+    assert amounts == [60, Decimal("-1.15"), Decimal("58.85")]
     assert [row.is_certain for row in bank.service(BankService).unmatched_lines()] == [False, True, True]
 
 

@@ -23,7 +23,8 @@ def test_statements_are_imported_listed_and_checked(run: Run, demo: Path, tmp_pa
     rows = json.loads(run("--db", demo, "bank", "list", "--year", "2026", "--json").out)
     assert [row["amount"] for row in rows] == ["480.00", "-47.88", "-12.90", "1234.56"]
     assert "ALIZE" in run("--db", demo, "bank", "list").out
-    assert run("--db", demo, "bank", "check").out.endswith("Rien ne manque dans les relevés.\n")
+    assert "Le solde sera vérifié" in run("--db", demo, "bank", "check").out
+    assert "à rapprocher" in run("--db", demo, "finance", "report", "--year", "2026").err
     assert json.loads(run("--db", demo, "bank", "check", "--json").out)["accounts"][0]["balance"] == "2653.78"
     assert "bank check" in run("--db", demo, "bank", "list", "--account", "Livret").err
 

@@ -265,15 +265,15 @@ def test_an_order_of_helloasso_becomes_member_due_and_payment_and_its_transfer_e
     app.service(BankService).import_file(orders)
     assert (
         app.service(BankService).unmatched_lines()[0].proposals,
-        app.service(BankService).detail().accounts[0].paid_out_on,
-    ) == ((), None)
+        app.service(BankService).detail().accounts[0].online_totals.paid_out,
+    ) == ((), 0)
     app.imports.import_file(orders)
     rows = import_bank_lines(app, "25/05/2027;VIR SEPA RECU HELLOASSO;;60,00")
     assert [row.is_certain for row in rows] == [True, True]
     accept_first_proposals(app, *rows)
     (payment,) = app.dues.payments()
     assert (payment.name, payment.allocated_to, payment.credit) == ("Léo Aubert", "COT-2027-0004", 0)
-    assert app.service(BankService).detail().accounts[1].paid_out_on == date(2027, 5, 25)
+    assert app.service(BankService).detail().accounts[1].online_totals.paid_out == 60
     app.undo()
     assert (owed(app)["Léo Aubert"], [row.is_certain for row in app.service(BankService).unmatched_lines()]) == (
         60,

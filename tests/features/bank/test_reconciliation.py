@@ -11,14 +11,17 @@ from secretariat.application import Application
 from secretariat.core.questions import answering
 from secretariat.features.accounts_tab.report_service import FinancialReportService
 from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.queries.closing_checks import find_bank_issues
 from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.rules.matching_types import BankLineShare, MatchKind
 from secretariat.features.bank.service import BankService
-from secretariat.features.bank.ui.statement_and_balance_pane import describe_balance_check
+from secretariat.features.bank.text import describe_balance_check
 from secretariat.features.closing.rows import ClosingIssueKind
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.ledger.commands import SaveAccount
+from secretariat.features.ledger.models import Account
 from secretariat.features.ledger.rules import AccountKind, CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.club_year import add_debt, record
 from tests.helpers.services.bank import HEADERS, take
 from tests.helpers.services.bank_sample import accept_first_proposals, class_line, import_bank_lines
@@ -126,3 +129,26 @@ def test_money_for_a_later_year_is_kept_and_does_not_pay_arrears(app: Applicatio
     assert row.proposals[1].clues[-1].values == {"year": "2028"}
     accept_first_proposals(app, row)
     assert app.dues.member_dues(members["Brume"])[0].balance == 600
+
+
+def test_a_payout_equal_to_a_due_is_proposed_to_no_member(app: Application) -> None:
+    (row,) = import_bank_lines(app, "14/05/2027;VIR SEPA HELLOASSO VERSEMENT;;600,00")
+    assert [proposal.shares[0].account_kind for proposal in row.proposals] == [AccountKind.ONLINE]
+
+
+def test_quiet_days_around_the_statements_are_not_missing(app: Application) -> None:
+    april = AccountingPeriod(date(2027, 4, 1), date(2027, 4, 30))
+    take(app, f"{HEADERS}28/04/2027;FRAIS;10,00;;990,00\n")
+
+    def list_missing_days(opening: int) -> list[tuple[int, int]]:
+        with app.store.write("") as unit:
+            account = unit.get(Account, 1)
+            account.opened_on = april.first_on
+            account.opening_balance = Decimal(opening)
+            issues = find_bank_issues(unit.session, april, MAY)
+        gaps = [issue.days for issue in issues if issue.lack is ClosingIssueKind.STATEMENT]
+        return [(first.day, last.day) for first, last in gaps]
+
+    assert list_missing_days(1000) == []
+    record(app, "-75", CategoryKey.RENT, april.last_on)
+    assert list_missing_days(900) == [(1, 27), (29, 30)]

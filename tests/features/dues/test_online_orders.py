@@ -13,6 +13,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.core.roles import Role
 from secretariat.features.bank.service import BankService
+from secretariat.features.bank.text import describe_balance_check
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.queries.payments_and_credits import load_called_dues
 from secretariat.features.dues.rules.rates import Rate
@@ -418,3 +419,28 @@ def test_an_export_for_next_season_does_not_renew_this_seasons_orders(club: Club
     import_members_list(club.app, build_members_list(FAMILY, june), year=2027)
     assert [row.name for row in club.app.dues.season_list(2027).rows if row.is_enrolled] == ["Hana Henry"]
     assert club.app.dues.season_list(2026).totals.received == 160
+
+
+def test_refund_after_the_payout_is_dated_today_and_leaves_the_account_below_zero(club: Club) -> None:
+    other = order_adult(2, "Hugo Blanc")
+    club.import_members(FAMILY, other)
+    club.import_payments(FAMILY, other)
+    import_payout(club.app, OCTOBER, 290)
+    refunded = other._replace(status="Remboursé")
+    assert "25/11/2026" in club.import_payments(FAMILY, refunded)
+    club.go_to(2026, 11, 28)
+    assert club.import_payments(FAMILY, refunded) == ""
+    online = club.bank.detail().accounts[1]
+    totals = online.online_totals
+    assert (totals.received, totals.paid_out, totals.balance) == (170, 290, -120)
+    assert describe_balance_check(online)[0] == "warn"
+
+
+def test_payment_matched_before_its_members_list_is_not_announced_again(club: Club) -> None:
+    club.import_members(FAMILY)
+    club.add_adult("Hugo", "Blanc")
+    order = order_adult(2, "Hugo Blanc")
+    assert "liste des adhérents" in club.import_payments(order)
+    accept_first_proposals(club.app, *club.bank.unmatched_lines())
+    report = club.import_members(order, FAMILY._replace(status="Remboursé"))
+    assert (report.payments.count, report.lines[1].done) == (0, "Remboursé")

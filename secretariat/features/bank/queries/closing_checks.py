@@ -10,16 +10,18 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.bank import queries as bank
 from secretariat.features.bank.queries.reconciliation import load_reconciliations
-from secretariat.features.bank.rules import FindingKind
+from secretariat.features.bank.rows import StatementRow
+from secretariat.features.bank.rules import FindingKind, find_opening_balance
 from secretariat.features.closing.queries.closing_checks import build_balance_issue, summarise_amounts
 from secretariat.features.closing.queries.period_lists import list_period_bank_lines
 from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind
 from secretariat.features.ledger.models import Account, Transaction
+from secretariat.features.ledger.queries.accounts import iter_daily_movements
 from secretariat.features.ledger.rules import AccountKind
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 
-_START_TOLERANCE = timedelta(days=7)
-"""A bank file starts at its first transaction, so this many earlier days may simply have had none."""
+_QUIET_DAYS = timedelta(days=7)
+"""A bank file runs from its first transaction to its last, so this many days around it may simply have had none."""
 _STATEMENT_DELAY = timedelta(days=40)
 """Time allowed for the statement of the current month to arrive."""
 
@@ -48,8 +50,9 @@ def _find_statement_issues(session: Session, span: AccountingPeriod, today: date
                     days=AccountingPeriod(finding.first_on, finding.last_on),
                     account=account.name,
                 )
-        if statements[0].first_on - span.first_on > _START_TOLERANCE:
-            days.insert(0, AccountingPeriod(span.first_on, statements[0].first_on - DAY))
+        covered_from = _find_first_covered_date(session, statements[0])
+        if covered_from - span.first_on > _QUIET_DAYS:
+            days.insert(0, AccountingPeriod(span.first_on, covered_from - DAY))
         reached = max(statement.last_on for statement in statements)
         closed = sorted(
             statement.closing_on or statement.last_on for statement in statements if statement.closing is not None
@@ -58,12 +61,29 @@ def _find_statement_issues(session: Session, span: AccountingPeriod, today: date
             closed and closed[0] <= reached and not account_findings
         ):  # two balances prove that nothing moved until the later one
             reached = max(reached, closed[-1])
-        if span.last_on < today or today - reached > _STATEMENT_DELAY:
+        is_expected = span.last_on < today or today - reached > _STATEMENT_DELAY
+        if is_expected and reached < span.last_on and not _is_quiet_end(session, account.id, reached, span):
             days.append(AccountingPeriod(reached + DAY, today))
         for first_on, last_on in days:
             within = AccountingPeriod(max(first_on, span.first_on), min(last_on, span.last_on))
             if within.first_on <= within.last_on:
                 yield ClosingIssue(lack=ClosingIssueKind.STATEMENT, days=within, account=account.name)
+
+
+def _find_first_covered_date(session: Session, first: StatementRow) -> date:
+    """Return the date of an account's opening balance if its first statement starts from it, else the statement's."""
+    account = session.get_one(Account, first.account_id)
+    if account.opened_on and find_opening_balance(first) == (first.first_on, account.opening_balance):
+        return min(account.opened_on, first.first_on)
+    return first.first_on
+
+
+def _is_quiet_end(session: Session, account_id: int, reached: date, span: AccountingPeriod) -> bool:
+    """Return whether the statements stop just before a period's end, and the ledger has nothing in between."""
+    if span.last_on - reached > _QUIET_DAYS:
+        return False
+    movements = iter_daily_movements(session, Transaction.booked_on.between(reached + DAY, span.last_on))
+    return all(moved_id != account_id for moved_id, _day, _amount in movements)
 
 
 def _check_has_statement(session: Session, span: AccountingPeriod) -> Iterator[ClosingIssue]:

@@ -13,12 +13,12 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency
 from secretariat.features.bank.queries import load_bank_statements
-from secretariat.features.bank.rows import BankReconciliation, OutstandingItem, StatementRow
+from secretariat.features.bank.rows import BankReconciliation, OnlineTotals, OutstandingItem, StatementRow
 from secretariat.features.bank.rules import find_opening_balance
 from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
 from secretariat.features.ledger.models import Account, Split, Transaction
 from secretariat.features.ledger.queries.accounts import load_account_balances
-from secretariat.features.ledger.queries.allocations import is_booked
+from secretariat.features.ledger.queries.allocations import is_booked, select_splits
 from secretariat.features.ledger.rules import LATEST, STATEMENT_ACCOUNT_KINDS, ZERO, PaymentMethod
 from secretariat.features.members.models import Party
 
@@ -41,6 +41,23 @@ def load_reconciliations(session: Session, until: date = LATEST) -> dict[int, Ba
     return {
         account.id: _reconcile(session, account, until) for account in session.scalars(query.order_by(Account.id)).all()
     }
+
+
+def load_online_totals(session: Session, account_id: int) -> OnlineTotals | None:
+    """Sum up an online account since its opening, or return None if it is in another currency."""
+    account = session.get_one(Account, account_id)
+    if account.currency not in ("", load_currency(session).code):
+        return None
+    is_drawn = (Split.account_id == account_id) & (Split.amount > ZERO)
+    is_sent = (Transaction.account_id == account_id) & Split.account_id.is_not(None) & (Split.amount < ZERO)
+    payouts = select_splits(Split.amount).where(
+        is_booked(), is_drawn | is_sent, Transaction.booked_on >= (account.opened_on or date.min)
+    )
+    return OnlineTotals(
+        opening=account.opening_balance,
+        paid_out=sum((abs(amount) for amount in session.scalars(payouts)), ZERO),
+        balance=load_account_balances(session)[account_id],
+    )
 
 
 def _reconcile(session: Session, account: Account, until: date) -> BankReconciliation:

@@ -6,7 +6,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from decimal import Decimal
 from typing import Any
 
 from sqlalchemy import ColumnElement, exists, func, select
@@ -19,18 +18,16 @@ from secretariat.features.bank.queries.matching_context import (
     load_counterparts,
     load_matching_context,
     load_offered_counterparts,
-    load_online_daily_totals,
     select_bank_movements,
 )
-from secretariat.features.bank.queries.reconciliation import load_reconciliations
+from secretariat.features.bank.queries.reconciliation import load_online_totals, load_reconciliations
 from secretariat.features.bank.rows import (
     BankAccountDetail,
     BankOverview,
     MatchChoices,
     ReconciliationLineRow,
-    StatementRow,
 )
-from secretariat.features.bank.rules.matching_engine import PayoutFinder, propose_matches, propose_member_matches
+from secretariat.features.bank.rules.matching_engine import propose_matches, propose_member_matches
 from secretariat.features.bank.rules.matching_types import (
     NAMED_SCORE,
     BankLineShare,
@@ -49,7 +46,6 @@ from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankSta
 from secretariat.features.ledger.models import Account, Receivable, Split, Transaction
 from secretariat.features.ledger.rules import (
     ZERO,
-    AccountKind,
     PaymentReversal,
     TransactionKind,
 )
@@ -253,8 +249,7 @@ def load_bank_detail(session: Session, today: date) -> BankOverview:
                 unmatched=tuple(row for row in rows if row.account_id == account.id),
                 matched=load_matched_lines(session, in_account, ignored | BankLine.id.in_(recent.correlate(None))),
                 findings=tuple(finding for finding in findings if finding.account.id == account.id),
-                paid_out_on=_find_payout_date(session, last.last_on) if account.is_online and last else None,
-                fees=_load_online_fees(session, last) if account.is_online and last else (),
+                online_totals=load_online_totals(session, account.id) if account.is_online else None,
             )
         )
     return BankOverview(
@@ -277,30 +272,3 @@ def load_probable_payment_dates(session: Session) -> dict[int, date]:
         for share in proposal.shares
         if share.party_id and share.receivable_id and share.amount > 0 and not share.label
     }
-
-
-def _load_online_fees(session: Session, statement: StatementRow) -> tuple[Decimal, ...]:
-    """Load the fees in an online statement's period: the debits that have no payer e-mail."""
-    conditions = (
-        BankLine.account_id == statement.account_id,
-        BankLine.booked_on.between(statement.first_on, statement.last_on),
-    )
-    return tuple(
-        session.scalars(select(BankLine.amount).where(*conditions, BankLine.amount < ZERO, BankLine.email == ""))
-    )
-
-
-def _find_payout_date(session: Session, last_on: date) -> date | None:
-    """Return the date of the bank transfer that pays out HelloAsso's receipts up to ``last_on``, or None."""
-    payouts = PayoutFinder(load_online_daily_totals(session))
-    transfers = select(Split.transaction_id).where(Split.account_id.is_not(None))
-    is_transfer = exists().where(BankMatch.line_id == BankLine.id, BankMatch.transaction_id.in_(transfers))
-    query = select_bank_movements().where(
-        Account.kind != AccountKind.ONLINE,
-        BankLine.booked_on >= last_on,
-        build_unmatched_filter() | is_transfer,
-    )
-    for line in map(BankMovement._make, session.execute(query.limit(_MAX_UNMATCHED_LINES))):
-        if (days := payouts.find_period(line)) and days[1] >= last_on:
-            return line.booked_on
-    return None

@@ -97,7 +97,7 @@ def propose_member_matches(
     return _Matcher(context, [line]).rank_member_proposals(line, party_id)
 
 
-class PayoutFinder:
+class _PayoutFinder:
     """Find the days of HelloAsso receipts that a bank transfer pays out."""
 
     def __init__(self, online: Sequence[tuple[date, Decimal]]) -> None:
@@ -122,7 +122,7 @@ class _Matcher:
         self._owing = DuesMatcher(context, self._payers)
         self._credits = CreditRefundMatcher(context)
         self._online_balances = context.online_balances
-        self._payouts = PayoutFinder(context.online)
+        self._payouts = _PayoutFinder(context.online)
         self._deposit_slips: defaultdict[Decimal, list[UnmatchedDeposit]] = defaultdict(list)
         self._awaited: defaultdict[Decimal, list[MatchablePayment]] = defaultdict(list)
         self._cheques: defaultdict[Decimal, list[MatchablePayment]] = defaultdict(list)
@@ -213,6 +213,13 @@ class _Matcher:
             return
         yield from self._typed.propose(parsed, candidates)
         yield from self._propose_fee_or_transfer(parsed, candidates)
+        if _is_payout(parsed) and not any(candidate.name_match or candidate.quoted for candidate in candidates):
+            # The members' payments come with the website's lists, so paying a due here would count one twice.
+            yield from self._propose_from_history(parsed, ())
+            yield from (
+                proposal for proposal in self._propose_deposits(parsed, ()) if parsed.mentions(proposal.shares[0].name)
+            )
+            return
         if line.amount < 0:
             yield from self._propose_reversals(parsed, candidates)
         else:
@@ -321,12 +328,7 @@ class _Matcher:
         past_matches = self._habits.get((parsed.key, amount > 0), [])[-_MAX_PAST_MATCHES:] if parsed.key else []
         if not past_matches or (last := past_matches[-1]).counterpart is None:
             return
-        if (
-            last.counterpart.account_kind
-            and amount > 0
-            and not parsed.line.is_online
-            and PAYOUT_PATTERN.search(parsed.folded)
-        ):
+        if last.counterpart.account_kind and _is_payout(parsed):
             return  # each payout must be checked against its own HelloAsso payments
         is_from_member = any(candidate.is_payer or candidate.quoted for candidate in candidates)
         # Only direct debits and fees may vary in amount: purchases from one shop can be for anything.
@@ -446,7 +448,7 @@ class _Matcher:
         if line.is_online:
             return
         others = [account for account in self._accounts if account.account_id != line.account_id]
-        if line.amount > 0 and PAYOUT_PATTERN.search(parsed.folded):
+        if _is_payout(parsed):
             online = [account for account in others if account.account_kind is AccountKind.ONLINE]
             named = [account for account in online if parsed.mentions(account.name)]
             source = (named or online or [_HELLOASSO])[0]
@@ -525,6 +527,10 @@ class _Matcher:
             if payment.paid_on <= max(line.booked_on, self._open_on):
                 kind = MatchKind.BOUNCE if is_bounce else MatchKind.REFUND
                 yield _build_reversal_proposal(line, payment, kind, score, clues, self._categories)
+
+
+def _is_payout(parsed: ParsedBankLine) -> bool:
+    return parsed.line.amount > 0 and not parsed.line.is_online and bool(PAYOUT_PATTERN.search(parsed.folded))
 
 
 def _build_reversal_proposal(

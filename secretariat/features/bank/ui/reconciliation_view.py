@@ -20,7 +20,7 @@ from secretariat.core.routes import BankLinesRoute, MembersImportRoute, Route
 from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.demo import import_sample_statement
-from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
+from secretariat.features.bank.importing import AmbiguousAccountError, NewAccountError, UnansweredImportQuestionError
 from secretariat.features.bank.reading.statement_file import build_columns_answer
 from secretariat.features.bank.rows import (
     BankAccountDetail,
@@ -35,6 +35,7 @@ from secretariat.features.bank.rules.matching_types import BankLineShare
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text import (
     PER_FILE_QUESTIONS,
+    describe_balance_check,
     format_accepted_lines,
     format_bank_import_result,
     format_late_booking,
@@ -45,7 +46,6 @@ from secretariat.features.bank.ui.auto_matches import CertainMatchesPane
 from secretariat.features.bank.ui.line_match_pane import LineMatchPane
 from secretariat.features.bank.ui.statement_and_balance_pane import (
     AccountPane,
-    describe_balance_check,
     format_statement_title,
 )
 from secretariat.features.bank.ui.statement_line_columns import CERTAIN_ID, BankListEntry, build_bank_list_entries
@@ -209,10 +209,14 @@ class BankImportPanel(Panel):
                 (meaning, build_retry(answers=answers | {topic: answer})) for answer, meaning in error.question.choices
             ]
         elif isinstance(error, AmbiguousAccountError):
-            choices = [(_("Add this account"), build_retry(adds_account=True))]
-            choices += (
+            choices = [
                 (_("It is {name}", name=account.name), build_retry(account_id=account.id)) for account in self.accounts
-            )
+            ]
+            # The first choice is the default, and an account added by mistake counts the bank's balance twice.
+            if isinstance(error, NewAccountError):
+                choices.insert(0, (_("Add this account"), build_retry(adds_account=True)))
+            else:
+                choices.append((_("Add another account"), build_retry(adds_account=True)))
         elif isinstance(error, UnreadableFileError):
             self._review_columns(file, error)
             return

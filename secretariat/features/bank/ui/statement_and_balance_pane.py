@@ -20,7 +20,11 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.core.roles import Permission
 from secretariat.features.bank.rows import BankAccountDetail, BankReconciliation, StatementRow
-from secretariat.features.bank.text import format_bank_amount, format_statement_issue, get_input_currency
+from secretariat.features.bank.text import (
+    describe_balance_check,
+    format_bank_amount,
+    get_input_currency,
+)
 from secretariat.features.bank.ui.statement_line_columns import build_bank_line_columns
 from secretariat.ui import theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -55,63 +59,6 @@ def format_statement_title(detail: BankAccountDetail) -> str:
     if (last.last_on - last.first_on).days > 31:
         return _("Statement until {day}", day=format_short_date(last.last_on))
     return _("Statement of {month}", month=format_month_year(last.last_on))
-
-
-def describe_balance_check(detail: BankAccountDetail) -> tuple[str, str]:
-    """Return ``(tone, message)`` for the check of an account's balance or HelloAsso payout.
-
-    The tone is ``ok`` only if the check was possible and passed.
-    """
-    last = detail.statement
-    warnings = list(map(format_statement_issue, detail.findings[-2:]))
-    if last is not None and last.unread_count:
-        warnings.append(
-            ngettext(
-                "{count} line of “{file}” could not be read. Download it again.",
-                "{count} lines of “{file}” could not be read. Download it again.",
-                last.unread_count,
-                file=last.file_name,
-            )
-        )
-    if warnings:
-        return "warn", " ".join(warnings)
-    if detail.account.is_online:
-        if detail.paid_out_on is None:
-            return "warn", _("This payout is not on a bank statement yet.")
-        return "ok", _("This payout is on the bank statement.")
-    if detail.reconciliation is None:
-        return "", _("This account is in another currency and is not part of your books.")
-    if last is None or last.closing is None:
-        return "warn", _("The file gives no balance. Enter it to check for missing transactions.")
-    if detail.waiting_count:
-        return "", _("The balance will be checked once all lines are matched.")
-    return _describe_reconciliation(detail.reconciliation, detail.currency)
-
-
-def _describe_reconciliation(reconciliation: BankReconciliation, currency: str) -> tuple[str, str]:
-    if difference := reconciliation.difference:
-        return "warn", _(
-            "Your accounts differ from the bank by {amount}. Check the opening balance, the ignored lines and the "
-            "transactions ticked by hand.",
-            amount=format_bank_amount(abs(difference), currency),
-        )
-    if reconciliation.overdue:
-        return "warn", ngettext(
-            "{count} transaction should be on a statement by now. Check its account, and that it was not "
-            "entered twice.",
-            "{count} transactions should be on a statement by now. Check their account, and that they were not "
-            "entered twice.",
-            len(reconciliation.overdue),
-        )
-    if not reconciliation.has_two_balances:
-        return "", _("The balance is saved. It will be used to check the next statement.")
-    if reconciliation.outstanding:
-        return "ok", ngettext(
-            "Your accounts agree with the bank, allowing for {count} transaction not yet on the statement.",
-            "Your accounts agree with the bank, allowing for {count} transactions not yet on the statement.",
-            len(reconciliation.outstanding),
-        )
-    return "ok", _("Your accounts agree with the bank.")
 
 
 class _BankLineTable(RowTableView):
@@ -212,7 +159,7 @@ class AccountPane(Panel):
         self.files.setVisible(bool(detail.statements))
         self.add_members_button.setVisible(bool(detail.unknown_payer_lines))
         clear_layout(self._figures)
-        for title, figure in _build_summary_figures(detail, last) if last else ():
+        for title, figure in _build_summary_figures(detail):
             self._figures.addWidget(wrap_layout(row((ElidedLabel(title, "small"), 1), label(figure, "strong"))))
         show_added_widgets(self._figures)
         self._show_status(*describe_balance_check(detail))
@@ -269,18 +216,16 @@ class AccountPane(Panel):
             self._show_status("warn", str(error))
 
 
-def _build_summary_figures(detail: BankAccountDetail, last: StatementRow) -> list[tuple[str, str]]:
-    """Return ``(label, amount)`` pairs: the reconciliation, or HelloAsso's payments, fees and payout."""
-    total = format_bank_amount(last.total, detail.currency)
-    if detail.account.is_online:
-        paid = [(_("Paid out on {day}", day=format_day_month(detail.paid_out_on)), total)] if detail.paid_out_on else []
-        fees, count = sum(detail.fees, Decimal(0)), last.line_count - len(detail.fees)
-        gross, fees_text = (format_bank_amount(value, detail.currency) for value in (last.total - fees, abs(fees)))
-        return [
-            (ngettext("{count} payment", "{count} payments", count), gross),
-            (_("Bank fees"), fees_text),
-            *paid,
+def _build_summary_figures(detail: BankAccountDetail) -> list[tuple[str, str]]:
+    """Return ``(label, amount)`` pairs: the reconciliation, or the totals of an online account."""
+    if (totals := detail.online_totals) is not None:
+        amounts = [(_("Opening balance"), totals.opening)] if totals.opening else []
+        amounts += [
+            (_("Received, less refunds and fees"), totals.received),
+            (_("Paid out to the bank"), totals.paid_out),
+            (_("Balance in your accounts"), totals.balance),
         ]
+        return [(title, format_bank_amount(amount, detail.currency)) for title, amount in amounts]
     if detail.reconciliation is None:
         return []
     # The lines to match need the room, and most of the outstanding transactions are among them.

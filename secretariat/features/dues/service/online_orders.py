@@ -11,7 +11,7 @@ from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.core.text_normalization import name_key
+from secretariat.core.text_normalization import name_key, normalize
 from secretariat.db.statement_cache import find_record_by, load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
@@ -107,6 +107,20 @@ class OrderRecorder:
             if order.items and (order.waiting_lines or order.refunds):
                 self._follow_payments_list(order)
                 self._await_instalments(order)
+
+    def note_refund_date(self) -> None:
+        """Say once how refunds are dated."""
+        note = _("The list does not date refunds: they get the day of the import.")
+        if note not in self.notes:
+            self.notes.append(note)
+
+    def note_unknown_members(self) -> None:
+        """Advise those who use the list of members to import it, if memberships are waiting for it."""
+        orders = self._orders.values()
+        lines = (line for order in orders if not order.items for line in order.waiting_lines)
+        types = (normalize(parse_campaign_type(line.text)[0]) for line in lines if line.amount > 0)
+        if any(order.items for order in orders) and "adhesion" in types:
+            self.notes.append(_("Import HelloAsso’s list of members too: it says whom the new orders are for."))
 
     def _recognise_former_imports(self) -> None:
         """Create the items of the orders that version 1.0.0 imported, which kept their reference in a custom field."""
@@ -451,6 +465,7 @@ class OrderRecorder:
                 order=order.reference,
             )
             self.notes.append(note)
+            self.note_refund_date()
 
     def _find_enrolment(self, item: OrderItem) -> Enrolment | None:
         enrolments = load_records_by(self._session, Enrolment.party_id, item.party_id)

@@ -180,7 +180,9 @@ class OrderListImporter(DuesPaymentImporter):
         else:
             self._add_claim(member, entry)
             self._add_item(reference, entry, member.ref)
-            if entry.amount:
+            if not (is_new_money or self._stored[reference].waiting_lines):
+                self._known_count += 1
+            elif entry.amount:
                 label = pgettext("column", "Dues {year}", year=self._years[entry.year].label)
                 dues = self._ledger.list_dues([member.ref], entry.year)
                 self._new.append((ListedClaim(member, entry), entry.amount))

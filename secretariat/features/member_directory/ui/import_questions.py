@@ -147,7 +147,8 @@ class ImportRateQuestions(_ScrollingPanel):
             rate_row.changed.connect(self.changed)
         self._heading.setText(self._format_heading(report))
         self._show_rows(self.rows)
-        if answered_before or self.answers():  # the preview was made with other amounts than those now shown
+        # The preview was made with other amounts than those now shown.
+        if answered_before or any(rate_row.answer() for rate_row in self.rows):
             self.changed.emit()
 
     def _format_heading(self, report: ImportReport) -> str:

@@ -193,7 +193,7 @@ class ImportLinePanel(Panel):
 ALL = "all"
 _MAX_NAMES = 8
 _NARROW_WIDTH = 900
-_NON_MEMBER_CHIP = "nobody"  # lines that are headings or totals
+_NON_MEMBER_CHIP = "nobody"  # lines that are headings, totals, gifts or refunds
 _KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, digits need the Shift key
 _TONES = {
     LineStatus.NEW: ("ok", "done"),
@@ -339,7 +339,7 @@ class ImportReviewStep(QWidget):
         self.chips.add_state(ALL, _("All"), 0, checked=True)
         for status in LineStatus:
             self.chips.add_state(str(status), _(STATUS_LABELS[status]), 0)
-        self.chips.add_state(_NON_MEMBER_CHIP, _("Titles and totals"), 0)
+        self.chips.add_state(_NON_MEMBER_CHIP, _("Other lines"), 0)
         self.model = RowTableModel(_build_columns(), group=_group_heading, parent=self)
         self.view = RowTableView(self.model, row_height=46, name=_("Lines of the file"))
         self.panel = ImportLinePanel()

@@ -291,8 +291,10 @@ class MemberImporter:
         cells = self._source.table.rows[draft.row].cells
         if is_refunded(self._orders.get_cell(cells, "status")):
             draft.reasons = (_("This line was refunded. It adds no member."),)
+            draft.done = _("Refunded")
         elif self._orders.is_gift_line(cells):
             draft.reasons = (_("This line is a gift, not a membership."),)
+            draft.done = _("Gift")
 
     def _decide_split(self, draft: MemberImportDraft) -> bool:
         """Return whether to split a line that names two people, and propose it unless an earlier import did it."""

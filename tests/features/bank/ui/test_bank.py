@@ -271,6 +271,12 @@ def test_what_a_file_does_not_tell_is_asked_and_its_balance_is_typed(
     assert get_app(opened).history(limit=2)[1].id == last
     assert [account.balance for account in get_app(opened).service(BankService).accounts()] == [112]
     assert not view.account_pane.balance.isVisible()
+    file.write_text("Date;Libellé;Montant;Solde\n22/05/2027;FRAIS;-5,00;300,00\n", encoding="utf-8")
+    view.import_panel.import_file(file)
+    hands.wait(READ_MS)
+    assert "un mois" in view.import_panel.question.text()
+    press(hands, "Return")
+    assert [account.line_count for account in get_app(opened).service(BankService).accounts()] == [2]
 
 
 def test_a_narrow_window_has_one_column_and_the_same_keys(

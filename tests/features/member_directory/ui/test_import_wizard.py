@@ -721,3 +721,21 @@ def test_a_list_that_only_refunds_an_order_can_be_imported(
     finally:
         context.runner.close()
         club.close()
+
+
+def test_the_preview_counts_the_proposed_price_of_a_new_activity(
+    qtbot: QtBot, window: QWidget, app_theme: Theme, tmp_path: Path
+) -> None:
+    club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
+    create_club(club)
+    member = OrderedMember("Anne Blanc", "Normal", 40, options={"Piano": 30})
+    file = tmp_path / "export.csv"
+    file.write_bytes(build_members_list(SampleOrder(9001, club.today, member.name, [member])))
+    context = make_context(window, app_theme, club)
+    try:
+        wizard = _open(qtbot, window, context, file)
+        context.runner.wait_idle()
+        assert wizard.review_step.report.lines[0].warnings == ()
+    finally:
+        context.runner.close()
+        club.close()
