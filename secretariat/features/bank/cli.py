@@ -382,7 +382,7 @@ def _echo_import_result(result: BankImportResult) -> None:
         echo(_("The file contains the same statement twice. The duplicate was skipped."))
     for statement in result.statements:
         _echo_statement(statement)
-    for note in result.order_notes:
+    for note in (*result.order_notes, *result.order_advice):
         echo(note)
     for finding in result.findings:
         echo_error(f"{finding.account.name} : {format_statement_issue(finding)}")

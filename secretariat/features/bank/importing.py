@@ -466,10 +466,10 @@ class StatementImporter:
             self._unit.insert_rows(BankLine, rows)
             self._added[index] += len(lines)
 
-    def record_orders(self) -> list[str]:
-        """Record the imported payments of the orders whose members are known, and return notes on what that changed."""
+    def record_orders(self) -> tuple[list[str], list[str]]:
+        """Record the imported payments of the orders whose members are known, and return ``(changes, advice)``."""
         if not self._file.is_online:
-            return []
+            return [], []
         recorder = OrderRecorder(self._unit)
         recorder.record_payments_list(
             (reference, date.fromisoformat(day), _from_cents(amount))
@@ -481,7 +481,7 @@ class StatementImporter:
             recorder.note_refund_date()
         if any(self._added):
             recorder.note_unknown_members()
-        return recorder.notes
+        return recorder.notes, recorder.advice
 
     def store_original(self, content: bytes) -> None:
         """Store the original file for the accountant, if it added a statement and is not too large.
@@ -541,13 +541,13 @@ class StatementImporter:
                     number=section.number,
                     names=names,
                 )
-            if len(self._existing_accounts) == 1 and not self._unused_accounts:
+            if len(self._existing_accounts) == 1:
                 raise AmbiguousAccountError(
                     N_(
                         "This file does not follow the statements of “{name}”. A month may be missing in between. "
                         "Which account is it for?"
                     ),
-                    name=names,
+                    name=self._existing_accounts[0].display_name,
                 )
             raise AmbiguousAccountError(N_("This file names no account. Choose from: {names}."), names=names)
         self._new_accounts.append(

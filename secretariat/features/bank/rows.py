@@ -101,6 +101,7 @@ class BankImportResult:
     is_written: bool
     findings: tuple[AccountFinding, ...] = ()
     order_notes: tuple[str, ...] = ()
+    order_advice: tuple[str, ...] = ()
     stale_on: date | None = None  # last date in the file, if so old that the file may be the wrong one
 
     @property

@@ -260,7 +260,7 @@ class BankService(ReconciliationActions):
             with self._store.write(N_("Bank statement “{file}” imported"), file=name) as write:
                 importer = StatementImporter(write, file, name, account_id=account_id, may_add_account=adds_account)
                 results = importer.import_lines(progress, (answers or {}).get("twins", ""))
-                order_notes = importer.record_orders()
+                order_notes, order_advice = importer.record_orders()
                 importer.store_original(content)
                 importer.remember_answers(answers or {})
                 write.session.flush()
@@ -280,5 +280,6 @@ class BankService(ReconciliationActions):
             is_written=not dry_run,
             findings=findings,
             order_notes=tuple(order_notes),
+            order_advice=tuple(order_advice),
             stale_on=last_on if last_on < long_ago else None,
         )

@@ -122,7 +122,7 @@ def describe_balance_check(detail: BankAccountDetail) -> tuple[str, str]:
     if warnings:
         return "warn", " ".join(warnings)
     if detail.online_totals is not None:
-        if detail.online_totals.balance < 0:
+        if detail.online_totals.balance < 0 and not detail.waiting_count:
             return "warn", _("This account is below zero: payments are missing, or a refund came after its payout.")
         return "", _("Compare this balance with the one on the website.")
     if detail.reconciliation is None:

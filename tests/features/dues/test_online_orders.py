@@ -67,7 +67,8 @@ class Club:
         return import_members_list(self.app, content, activities=activities, **answers)
 
     def import_payments(self, *orders: SampleOrder) -> str:
-        return " ".join(self.bank.import_file(build_payments_list(*orders)).order_notes)
+        result = self.bank.import_file(build_payments_list(*orders))
+        return " ".join((*result.order_notes, *result.order_advice))
 
     def import_members_as_before(self, order: SampleOrder) -> None:
         """Leave what version 1.0.0 did: a payment per member in the bank account, and the reference in a field."""

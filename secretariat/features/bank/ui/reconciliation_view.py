@@ -179,7 +179,7 @@ class BankImportPanel(Panel):
                     hidden_count,
                 )
             )
-        message = " ".join((format_bank_import_result(result), *notes))
+        message = " ".join((format_bank_import_result(result), *notes, *result.order_advice))
         count = sum(statement.unread_count for statement in result.statements)
         if count:
             line_number, cell = next(first for statement in result.statements for first in statement.unread)
@@ -193,7 +193,7 @@ class BankImportPanel(Panel):
         self._context.notify(
             message,
             undo=bool(result.added_count or result.order_notes),
-            kind="warning" if count or result.stale_on or result.order_notes else "done",
+            kind="warning" if count or result.stale_on or result.order_notes or result.order_advice else "done",
         )
         self.files |= {statement.account: file for statement in result.statements}
         self.imported.emit(result)
@@ -210,7 +210,8 @@ class BankImportPanel(Panel):
             ]
         elif isinstance(error, AmbiguousAccountError):
             choices = [
-                (_("It is {name}", name=account.name), build_retry(account_id=account.id)) for account in self.accounts
+                (_("It is {name}", name=account.name), build_retry(account_id=account.id))
+                for account in sorted(self.accounts, key=lambda account: not account.line_count)
             ]
             # The first choice is the default, and an account added by mistake counts the bank's balance twice.
             if isinstance(error, NewAccountError):

@@ -63,6 +63,7 @@ class OrderRecorder:
         self._gifts_id = load_category_id(unit.session, CategoryKey.GIFTS)
         self._orders = load_orders(unit.session)
         self.notes: list[str] = []
+        self.advice: list[str] = []  # about the whole list, where each note tells of one change
         self.payment_count = 0
 
     def record_members_list(self, listed: Sequence[OnlineOrder], refunded_item_ids: Collection[int]) -> None:
@@ -111,8 +112,8 @@ class OrderRecorder:
     def note_refund_date(self) -> None:
         """Say once how refunds are dated."""
         note = _("The list does not date refunds: they get the day of the import.")
-        if note not in self.notes:
-            self.notes.append(note)
+        if note not in self.advice:
+            self.advice.append(note)
 
     def note_unknown_members(self) -> None:
         """Advise those who use the list of members to import it, if memberships are waiting for it."""
@@ -120,7 +121,7 @@ class OrderRecorder:
         lines = (line for order in orders if not order.items for line in order.waiting_lines)
         types = (normalize(parse_campaign_type(line.text)[0]) for line in lines if line.amount > 0)
         if any(order.items for order in orders) and "adhesion" in types:
-            self.notes.append(_("Import HelloAsso’s list of members too: it says whom the new orders are for."))
+            self.advice.append(_("Import HelloAsso’s list of members too: it says whom the new orders are for."))
 
     def _recognise_former_imports(self) -> None:
         """Create the items of the orders that version 1.0.0 imported, which kept their reference in a custom field."""

@@ -303,7 +303,7 @@ class OrderListImporter(DuesPaymentImporter):
         orders = sorted(self._listed.values(), key=lambda order: order.ordered_on)
         recorder.record_members_list(orders, self._refunded_item_ids)
         self.recorded = recorder.payment_count
-        self.notes += recorder.notes
+        self.notes += recorder.notes + recorder.advice
         return {}
 
 

@@ -736,6 +736,8 @@ def test_the_preview_counts_the_proposed_price_of_a_new_activity(
         wizard = _open(qtbot, window, context, file)
         context.runner.wait_idle()
         assert wizard.review_step.report.lines[0].warnings == ()
+        wizard.next.click()
+        context.runner.wait_idle()
     finally:
         context.runner.close()
         club.close()
