@@ -37,7 +37,9 @@ class InvoiceLetters(LetterCorrespondence):
         invoice = self.invoices[addressee.party_id]
         debt = self.debts[addressee.party_id]
         day = invoice.cancelled_issue_on
-        paid = debt.handed_in
+        is_covered = debt.paid < invoice.total <= debt.handed_in
+        # A template that the user edited earlier calls the invoice settled as soon as nothing is owed.
+        paid = debt.paid if is_covered else debt.handed_in
         return {
             "invoice": invoice.number,
             "invoice_total": self._format_money(invoice.total),
@@ -46,7 +48,7 @@ class InvoiceLetters(LetterCorrespondence):
             "pay_by": format_date(invoice.due_on) if invoice.due_on > invoice.issued_on else "",
             "for_dues": debt.is_due,
             "still_owed": self._format_money(debt.unpaid) if debt.unpaid > 0 else "",
-            "cheques_held": debt.held > 0,
+            "cheques_held": is_covered,
             "in_euros": self.stationery.association.currency == "EUR",
             "cancelled_invoice": _("{number} of {date}", number=invoice.cancels, date=format_date(day)) if day else "",
             "credit_reason": invoice.reason.rstrip(". "),

@@ -32,7 +32,8 @@ DUES_INVOICE = TemplateType(
             ),
             "for_dues": MergeField(if_so=N_("the invoice is for dues"), if_not=N_("the invoice is for something else")),
             "cheques_held": MergeField(
-                if_so=N_("cheques are kept for later"), if_not=N_("no cheque is kept for later")
+                if_so=N_("cheques kept for later cover the invoice"),
+                if_not=N_("cheques kept for later do not cover the invoice"),
             ),
             "in_euros": MergeField(if_so=N_("the dues are in euros"), if_not=N_("the dues are not in euros")),
         },
