@@ -20,7 +20,7 @@ def open_gifts_page(window: MainWindow) -> GiftsPage:
         confirm_entitlement(app)
         issue(app, give(app, "50"))
     if not any(row.pending and row.name == DONOR for row in app.service(GiftsService).book().gifts):
-        give(app, "20")
+        give(app, "20", is_another=True)
     window.go_to(GiftsRoute())
     settle(window)
     page = window.current_page()
