@@ -34,8 +34,11 @@ def _scroll_to(widget: QWidget, *, minimal: bool = False) -> None:
     holder = widget.parentWidget()
     # a popup must not scroll the window behind it
     while holder is not None and holder.window() is widget.window():
-        if isinstance(holder, QScrollArea) and widget.height() < holder.viewport().height():
-            _scroll_area(widget, holder, minimal)
+        if isinstance(holder, QScrollArea):
+            fits = widget.height() < holder.viewport().height()
+            # A long text scrolls to its own cursor when it gets the focus, so its top is shown only on request.
+            if fits or not minimal:
+                _scroll_area(widget, holder, minimal)
         holder = holder.parentWidget()
 
 
@@ -43,7 +46,7 @@ def _scroll_area(widget: QWidget, area: QScrollArea, minimal: bool) -> None:
     # Show the whole field: Qt's ensureWidgetVisible only shows the cursor's line.
     viewport_height, bar, content = area.viewport().height(), area.verticalScrollBar(), area.widget()
     assert content is not None
-    margin = min(_MARGIN, (viewport_height - widget.height()) // 2)
+    margin = min(_MARGIN, max(viewport_height - widget.height(), 0) // 2)
     top = widget.mapTo(content, QPoint()).y()
     # With ``minimal``, a fully visible widget gets no bottom margin, which could push a title out of view.
     below = 0 if minimal and top + widget.height() <= bar.value() + viewport_height else margin
