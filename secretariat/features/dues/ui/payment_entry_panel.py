@@ -47,7 +47,6 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import build_command_from_form, is_submit_key, show_field_errors
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
@@ -84,7 +83,7 @@ class _AllocationLine(QWidget):
         self.setLayout(
             row(
                 self.box,
-                (ElidedLabel(name, "small"), 1),
+                (label(name, "small", wrap=True), 1),
                 self.part,
                 4,
                 self.rest,
