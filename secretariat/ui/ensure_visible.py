@@ -24,21 +24,21 @@ class FocusScroller(QObject):
             QTimer.singleShot(0, focused, lambda: _scroll_to(focused, minimal=True))
 
 
-def scroll_into_view(widget: QWidget) -> None:
-    """Scroll to a widget once pending layout changes are applied."""
-    QTimer.singleShot(0, widget, lambda: _scroll_to(widget))
+def scroll_into_view(widget: QWidget, *, even_if_tall: bool = False) -> None:
+    """Scroll to a widget once pending layout changes are applied.
+
+    A widget taller than the view is left alone, as its cursor may be far from its top, unless ``even_if_tall``.
+    """
+    QTimer.singleShot(0, widget, lambda: _scroll_to(widget, even_if_tall=even_if_tall))
 
 
-def _scroll_to(widget: QWidget, *, minimal: bool = False) -> None:
+def _scroll_to(widget: QWidget, *, minimal: bool = False, even_if_tall: bool = False) -> None:
     QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
     holder = widget.parentWidget()
     # a popup must not scroll the window behind it
     while holder is not None and holder.window() is widget.window():
-        if isinstance(holder, QScrollArea):
-            fits = widget.height() < holder.viewport().height()
-            # A long text scrolls to its own cursor when it gets the focus, so its top is shown only on request.
-            if fits or not minimal:
-                _scroll_area(widget, holder, minimal)
+        if isinstance(holder, QScrollArea) and (even_if_tall or widget.height() < holder.viewport().height()):
+            _scroll_area(widget, holder, minimal)
         holder = holder.parentWidget()
 
 

@@ -315,7 +315,7 @@ class FormWidget(QWidget):
         control.setFocus(Qt.FocusReason.OtherFocusReason)
         if isinstance(control, QLineEdit):
             control.selectAll()
-        scroll_into_view(control)  # needed if it already had the focus
+        scroll_into_view(control, even_if_tall=True)  # needed if it already had the focus
 
     def focus_first_empty(self) -> None:
         """Focus the first empty field, or the first field if none is empty."""
