@@ -78,7 +78,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
             selected.append(item)
         else:
             deselected.append(item)
-    items[:] = selected
+    items[:] = sorted(selected, key=lambda item: item.get_closest_marker("runs_first") is None)
     config.hook.pytest_deselected(items=deselected)
 
 

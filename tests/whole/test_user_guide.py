@@ -68,6 +68,7 @@ def run_guide(*arguments: object) -> str:
 
 
 @pytest.mark.slow
+@pytest.mark.runs_first
 @pytest.mark.timeout(1800)
 @pytest.mark.skipif(sys.platform == "win32", reason="the guide is built on Linux")
 def test_every_picture_can_be_made(tmp_path: Path) -> None:

@@ -25,7 +25,7 @@ from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from secretariat.ui.shell.app import make_window
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.settings.dialog import SettingsDialog
-from tests.helpers.setup_cache import build_file_once
+from tests.helpers.setup_cache import build_file_once, skip_file_checks
 
 
 @pytest.fixture(scope="session")
@@ -68,7 +68,7 @@ def window(home: Path, qtbot: QtBot, request: pytest.FixtureRequest) -> Iterator
         main_window = make_test_window(Settings(actor="Camille Morel", theme="light"))
     yield main_window
     main_window.context.ask = lambda *_question, **_options: True  # nobody is there to answer
-    with pytest.MonkeyPatch.context() as patch:
+    with pytest.MonkeyPatch.context() as patch, skip_file_checks():
         patch.setattr(
             Application, "close", Application.close_without_backup
         )  # the backup made on closing has its own tests
@@ -82,7 +82,7 @@ def opened(window: MainWindow, demonstration: Path, home: Path, request: pytest.
     """Return the window on the demo file, with the dashboard loaded unless the test is marked ``leaves_home``."""
     file = home / "demo.secretariat"
     shutil.copy(demonstration, file)
-    with pytest.MonkeyPatch.context() as patch:
+    with pytest.MonkeyPatch.context() as patch, skip_file_checks():
         if request.node.get_closest_marker("leaves_home"):
             patch.setattr(MainWindow, "show_tab", _show_no_page)
         window.open_target(str(file))
