@@ -222,6 +222,8 @@ def test_a_screen_shows_what_it_would_show_if_it_were_read_now(
 
 
 @pytest.mark.postgresql
+@pytest.mark.runs_first
+@pytest.mark.timeout(1200)
 def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server: str, qtbot: QtBot) -> None:
     """And after all of it, each shows what it shows in a window that was just opened."""
     settings, address = Settings(actor="Camille Morel"), server.format(name="postgres").replace("/postgres?", "/seats?")
