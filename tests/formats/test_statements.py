@@ -74,7 +74,7 @@ def test_a_cfonb_file_says_who_paid_and_why() -> None:
     assert [str(line[1]) for line in lines] == ["2026-09-01", "2026-09-02", "2026-09-02", "2026-09-03"]
     first = lines[0]
     assert first[2:5] == (48000, "VIR SEPA RECU ACME NUMERIQUE COTISATION 2026 COT-2026-0042", "ACME NUMERIQUE SAS")
-    assert (first[7], str(lines[1][8])) == ("COT-2026-0042", "2026-09-03")
+    assert (first[7], str(lines[1][9])) == ("COT-2026-0042", "2026-09-03")
 
 
 @pytest.mark.parametrize(

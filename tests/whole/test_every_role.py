@@ -40,6 +40,7 @@ def test_undeclared_table_is_only_for_the_full_role() -> None:
 
 @pytest.mark.slow
 @pytest.mark.runs_first
+@pytest.mark.timeout(1200)
 def test_every_write_action_is_allowed_or_refused_as_each_role_expects(tmp_path: Path) -> None:
     """For a new action, name a test that performs it in role_scenarios.txt, and its roles in role_expectations.py."""
     command = [sys.executable, "-m", "pytest", "-n0", "-p", "tests.helpers.whole.role_trials", "-m", "not postgresql"]

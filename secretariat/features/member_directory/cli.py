@@ -26,7 +26,6 @@ from secretariat.features.member_directory.member_display_status import (
     MemberStatus,
     format_payment_status,
 )
-from secretariat.features.members.importing.rows import get_default_payment_date
 from secretariat.features.members.rules.errors import NoNameColumnError, NotMemberListError, TicketListError
 
 if TYPE_CHECKING:
@@ -238,6 +237,7 @@ def _echo_persons(app: Application, rows: Sequence[MemberRow]) -> None:
 def import_members(context: CommandContext, arguments: Any) -> None:
     """Import members from a spreadsheet or vCard file and print a report of the changes."""
     from secretariat.features.members.importing.rate_matching import UnknownActivitiesError, UnknownRatesError
+    from secretariat.features.members.importing.rows import get_default_payment_date
 
     answers, overrides = _parse_import_answers(context.app, arguments), {}
     for pair in arguments.mapping:
