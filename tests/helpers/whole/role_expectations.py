@@ -26,7 +26,7 @@ _PERFORMERS = {
     "events/": SECRETARY,
     "events/service/ticket_edits_and_payments:delete_payment": TREASURER,
     "events/service/ticket_edits_and_payments:keep_overpaid": TREASURER,
-    "events/service/ticket_edits_and_payments:record_payment": TREASURER,
+    "events/service/ticket_edits_and_payments:refund": TREASURER,
     "evoting/": SECRETARY,
     "ledger/": TREASURER,
     "gifts/": TREASURER,
