@@ -46,7 +46,7 @@ from secretariat.hookspecs.dashboard import Urgency
 from secretariat.ui.context import make_context
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.theme import Theme
-from tests.helpers.club import create_club
+from tests.helpers.club import create_club, give_discount
 from tests.helpers.deposit_slips import read_deposit_slip_lines
 from tests.helpers.families import add_families, add_person
 from tests.helpers.ui.dues_page import app  # noqa: F401
@@ -325,6 +325,20 @@ def test_a_lasting_discount_given_on_next_seasons_list_leaves_this_season_alone(
     club.qtbot.keyClicks(dialog.form.fields["discount"].control.number, "50")
     club.click(dialog.record)
     assert (club.view.season.rows[0].expected, club.totals()) == (20, (0, 130))
+
+
+@pytest.mark.parametrize("is_lasting", [True, False])
+def test_giving_a_discount_a_reason_keeps_its_size_and_duration(club: Club, app: Application, is_lasting: bool) -> None:
+    alice_id = club.view.season.rows[0].id
+    year = None if is_lasting else club.view.season.year
+    give_discount(app, alice_id, Discount(percent=50, year=year))
+    club.qtbot.waitUntil(lambda: club.view.season.rows[0].discount is not None)
+    club.choose_action("Alice", "Réduction…")
+    club.settle()
+    dialog = club.page.findChild(FormDialog)
+    club.qtbot.keyClicks(dialog.form.fields["discount"].control.reason, "Arbitre")
+    club.click(dialog.record)
+    assert app.members.member(alice_id).discount == Discount(percent=50, year=year, reason="Arbitre")
 
 
 def test_a_new_season_starts_from_the_rates_too(club: Club) -> None:

@@ -1,6 +1,8 @@
 """Open the dialog that gives the same discount to one or more members, or removes theirs."""
 
 from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
 from typing import Protocol
 
 from PySide6.QtCore import QSize
@@ -11,6 +13,7 @@ from secretariat.features.association.rules.quorum_and_statutory_dates import Me
 from secretariat.features.dues.commands import SetDiscount
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.ui.shared.dues_option_fields import DiscountField
+from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -32,7 +35,26 @@ class DiscountedMember(Protocol):
 def open_discount_dialog(
     page: Page, members: Sequence[DiscountedMember], season: MembershipPeriod, currency: str
 ) -> None:
-    """Ask for a discount that counts from ``season`` on."""
+    """Ask for a discount that counts from ``season`` on, starting from the present one of a single member."""
+    present = members[0].discount
+    if len(members) > 1 or present is None:
+        _show_dialog(page, members, season, currency, None)
+        return
+    service = page.context.opened.members
+
+    def load(_progress: object) -> Discount:
+        # Only the member's record says how long a discount lasts.
+        recorded = service.member(members[0].id).discount
+        if recorded is not None and replace(recorded, year=present.year) == present:
+            return recorded
+        return replace(present, year=season.year)
+
+    act(page.context, load, on_done=partial(_show_dialog, page, members, season, currency), owner=page)
+
+
+def _show_dialog(
+    page: Page, members: Sequence[DiscountedMember], season: MembershipPeriod, currency: str, initial: Discount | None
+) -> None:
     party_ids = tuple(member.id for member in members)
     form = FormWidget()
     discount = DiscountField(season, get_currency(currency))
@@ -47,4 +69,4 @@ def open_discount_dialog(
         make=lambda _values: SetDiscount(party_ids=party_ids, discount=discount.checked_value(), year=season.year),
         send=page.context.opened.dues.set_discount,
         draft_name=f"discount:{season.year}:{hash(party_ids)}",
-    ).begin({})
+    ).begin({"discount": initial})
