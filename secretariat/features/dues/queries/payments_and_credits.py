@@ -327,6 +327,10 @@ def load_payment_draft(
     instalments = load_instalment_plans(session, LATEST, is_due_of([party_id]))
     ticked = [charge for charge in remaining if charge.id in proposed_ids or not charge.is_due]
     expected = compute_expected_amounts(ticked, instalments, on)
+    # A ticked season counts even if it is not payable yet and an older debt is.
+    for ticked_year in {charge.year for charge in ticked if charge.is_due}:
+        of_year = [charge for charge in ticked if charge.is_due and charge.year == ticked_year]
+        expected |= compute_expected_amounts(of_year, instalments, on)
     offered = {charge.id: max(charge.balance, ZERO) for charge in remaining if charge not in ticked}
     parts = offered | expected
     return PaymentDraft(

@@ -85,6 +85,19 @@ def test_an_earlier_debt_is_paid_only_once_ticked(club: ClubWindow) -> None:
     assert club.balances(club.paul) == {2026: 0, 2027: 0}
 
 
+def test_the_full_form_keeps_the_total_of_a_renewal_and_a_ticked_debt(club: ClubWindow) -> None:
+    dialog = club.open_dialog(club.paul)
+    dialog.season.choose("2027")
+    club.settle()
+    dialog.debt_boxes[2026].click()
+    club.settle()
+    dialog.full_form_link.click()
+    club.settle()
+    club.window.findChild(PaymentDialog).form.submit()
+    club.settle()
+    assert club.balances(club.paul) == {2026: 0, 2027: 0}
+
+
 def test_the_form_pays_the_season_on_screen_and_its_amount_follows_the_ticks(
     club: ClubWindow, app: Application
 ) -> None:
