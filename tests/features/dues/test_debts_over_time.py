@@ -169,6 +169,7 @@ EVENTS = st.lists(
 
 @settings(max_examples=3, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(events=EVENTS)
+@example(events=[("undo", 0, 1, 1), ("pay", 0, 1, 1), ("call", 0, 1, 1)])
 @example(events=[("pay", 2, 113, 13), ("cancel", 2, 1, 6)])
 def test_whatever_is_done_no_past_day_moves_and_money_is_always_somewhere(
     empty_file: Path, tmp_path: Path, events: list[tuple[str, int, int, int]]

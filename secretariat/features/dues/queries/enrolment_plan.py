@@ -99,7 +99,9 @@ def load_renewals(
             renewals = {party_id: due for party_id, due in renewals.items() if party_id not in waiting_ids}
             previous = load_season_terms(session, terms.today, terms.year - 1)
             renewals |= plan_enrolments(session, previous, waiting_ids).by_party
-    later_ids = load_later_joiner_ids(session, terms.year)
+    # A club's dues are dated from their season, not from the day of the enrolment.
+    called_by = None if terms.origin is DuesOrigin.AUTOMATIC else terms.today
+    later_ids = load_later_joiner_ids(session, terms.year, called_by)
     return {party_id: due for party_id, due in renewals.items() if party_id not in later_ids}
 
 

@@ -79,9 +79,15 @@ def is_not_enrolled(year: int, *, with_cancelled: bool = False) -> ColumnElement
     return ~enrolled
 
 
-def load_later_joiner_ids(session: Session, year: int) -> frozenset[int]:
-    """Load the party ids of those who joined for a later season than ``year``, and so have nothing to renew."""
+def load_later_joiner_ids(session: Session, year: int, called_by: date | None = None) -> frozenset[int]:
+    """Load the party ids of those who joined for a later season than ``year``, and so have nothing to renew.
+
+    With ``called_by``, ignore the later seasons whose dues were called only after that date.
+    """
     query = select(Enrolment.party_id).group_by(Enrolment.party_id).having(func.min(Enrolment.year) > year)
+    if called_by is not None:
+        was_called = func.coalesce(Due.called_on, called_by) <= called_by
+        query = query.outerjoin(Due, Due.id == Enrolment.due_id).where((Enrolment.year <= year) | was_called)
     return frozenset(session.scalars(query))
 
 
