@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from functools import partial
 from typing import Protocol
 
 from PySide6.QtCore import QSize
@@ -36,9 +35,24 @@ def open_discount_dialog(
     page: Page, members: Sequence[DiscountedMember], season: MembershipPeriod, currency: str
 ) -> None:
     """Ask for a discount that counts from ``season`` on, starting from the present one of a single member."""
+    party_ids = tuple(member.id for member in members)
+    form = FormWidget()
+    discount = DiscountField(season, get_currency(currency))
+    has_discount = any(member.discount for member in members)
+    form.add("discount", _("Discount"), discount, help=_("Leave empty to remove the discount.") if has_discount else "")
+    dialog = FormDialog(
+        page,
+        form,
+        title=ngettext("Discount for {name}", "Discount for {count} members", len(members), name=members[0].name),
+        verb=_("Save"),
+        size=QSize(680, 280),
+        make=lambda _values: SetDiscount(party_ids=party_ids, discount=discount.checked_value(), year=season.year),
+        send=page.context.opened.dues.set_discount,
+        draft_name=f"discount:{season.year}:{hash(party_ids)}",
+    )
     present = members[0].discount
     if len(members) > 1 or present is None:
-        _show_dialog(page, members, season, currency, None)
+        dialog.begin({})
         return
     service = page.context.opened.members
 
@@ -49,24 +63,4 @@ def open_discount_dialog(
             return recorded
         return replace(present, year=season.year)
 
-    act(page.context, load, on_done=partial(_show_dialog, page, members, season, currency), owner=page)
-
-
-def _show_dialog(
-    page: Page, members: Sequence[DiscountedMember], season: MembershipPeriod, currency: str, initial: Discount | None
-) -> None:
-    party_ids = tuple(member.id for member in members)
-    form = FormWidget()
-    discount = DiscountField(season, get_currency(currency))
-    has_discount = any(member.discount for member in members)
-    form.add("discount", _("Discount"), discount, help=_("Leave empty to remove the discount.") if has_discount else "")
-    FormDialog(
-        page,
-        form,
-        title=ngettext("Discount for {name}", "Discount for {count} members", len(members), name=members[0].name),
-        verb=_("Save"),
-        size=QSize(680, 280),
-        make=lambda _values: SetDiscount(party_ids=party_ids, discount=discount.checked_value(), year=season.year),
-        send=page.context.opened.dues.set_discount,
-        draft_name=f"discount:{season.year}:{hash(party_ids)}",
-    ).begin({"discount": initial})
+    act(page.context, load, on_done=lambda initial: dialog.begin({"discount": initial}), owner=page)
