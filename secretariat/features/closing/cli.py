@@ -120,9 +120,10 @@ def show_journal(context: CommandContext, arguments: Any) -> None:
 
 def export_accounts(context: CommandContext, arguments: Any) -> None:
     """Write the accountant's ZIP file for a period and list its contents."""
-    accounting, target = context.app.closing, check_document_path(arguments.target, ending=".zip")
-    span = _parse_period(context.app, arguments) or accounting.accounts().span
-    result = accounting.export_archive(
+    closing = context.app.closing
+    target = check_document_path(arguments.target, ending=".zip")
+    span = _parse_period(context.app, arguments) or closing.accounts().span
+    result = closing.export_archive(
         target, span, [piece for piece in AccountingDocumentKind if piece not in arguments.without], ConsoleProgress()
     )
     if arguments.json:

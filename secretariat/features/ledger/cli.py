@@ -97,12 +97,12 @@ def add_commands(commands: Any) -> None:
 
 
 def print_report(context: CommandContext, arguments: Any) -> None:
-    finance = context.app.ledger
-    report = finance.report(arguments.year, AccountingBasis(arguments.basis) if arguments.basis else None)
+    ledger = context.app.ledger
+    report = ledger.report(arguments.year, AccountingBasis(arguments.basis) if arguments.basis else None)
     if arguments.pdf:
-        finance.write_report_pdf(report, check_document_path(arguments.pdf, ending=".pdf"))
+        ledger.write_report_pdf(report, check_document_path(arguments.pdf, ending=".pdf"))
     if arguments.xlsx:
-        finance.write_report_workbook(report, check_document_path(arguments.xlsx, ending=".xlsx"))
+        ledger.write_report_workbook(report, check_document_path(arguments.xlsx, ending=".xlsx"))
     warnings = context.app.closing.balance_warnings(report.period)
     if arguments.json:
         echo_json(_build_report_json(report) | {"warnings": warnings})
@@ -147,7 +147,8 @@ def _build_report_json(report: FinancialReport) -> dict[str, object]:
 
 
 def print_accounts(context: CommandContext, arguments: Any) -> None:
-    rows, currency = context.app.ledger.accounts(), context.app.association.detail().currency
+    rows = context.app.ledger.accounts()
+    currency = context.app.association.detail().currency
     if arguments.json:
         echo_json_rows(rows, "name kind balance")
     else:
@@ -176,13 +177,14 @@ def add_account(context: CommandContext, arguments: Any) -> None:
 
 def add_category(context: CommandContext, arguments: Any) -> None:
     """Add a category; one that exists already under that name is kept and shown."""
-    finance, kind = context.app.ledger, CategoryKind(arguments.kind)
-    same = (row for row in finance.categories() if (row.kind, name_key(row.name)) == (kind, name_key(arguments.name)))
+    ledger = context.app.ledger
+    kind = CategoryKind(arguments.kind)
+    same = (row for row in ledger.categories() if (row.kind, name_key(row.name)) == (kind, name_key(arguments.name)))
     existing = next(same, None)
     command = SaveFinanceCategory(
         id=existing.id if existing else None, name=arguments.name, kind=kind, ledger_number=arguments.number
     )
-    _echo_saved(arguments, finance.save_category(command), _("Category saved: {name}", name=command.name))
+    _echo_saved(arguments, ledger.save_category(command), _("Category saved: {name}", name=command.name))
 
 
 def record_income_or_expense(context: CommandContext, arguments: Any) -> None:

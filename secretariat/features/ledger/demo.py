@@ -65,24 +65,25 @@ _OPENING_SHARES = {AccountKind.BANK: 620, AccountKind.SAVINGS: 900, AccountKind.
 
 def create_demo_book(app: Application, *, is_club: bool) -> None:
     """Add the sample money, scaled to the dues already received."""
-    finance, today = app.ledger, app.today
-    payments = finance.transactions(TransactionFilter())
+    ledger = app.ledger
+    today = app.today
+    payments = ledger.transactions(TransactionFilter())
     if not payments:
         return
     years = list_years_since(
         payments[-1].booked_on, AccountingPeriod.from_months(app.association.period().starts_on, 12)
     )
-    categories = {row.key: row.id for row in finance.categories()}
-    dues = finance.transactions(TransactionFilter(category_id=categories[CategoryKey.DUES]))
+    categories = {row.key: row.id for row in ledger.categories()}
+    dues = ledger.transactions(TransactionFilter(category_id=categories[CategoryKey.DUES]))
     unit = sum((row.share for row in dues), ZERO) / len(years) / 1000
     names = {AccountKind.BANK: "Banque", AccountKind.SAVINGS: "Livret A", AccountKind.CASH: "Caisse"}
-    finance.save_accounts(
+    ledger.save_accounts(
         SaveAccount(
             name=names[kind], kind=kind, opening_balance=Decimal(round(share * unit)), opened_on=years[-1].first_on
         )
         for kind, share in _OPENING_SHARES.items()
     )
-    accounts = {row.kind: row.id for row in reversed(finance.accounts())}
+    accounts = {row.kind: row.id for row in reversed(ledger.accounts())}
     last_statement_on = add_months(today.replace(day=1), -1)
     items = _CLUB_ITEMS if is_club else _CLUSTER_ITEMS
     with app.store.write(N_("Sample transactions added")) as write:
@@ -98,7 +99,7 @@ def create_demo_book(app: Application, *, is_club: bool) -> None:
             for key, share in budget.items():
                 amount = Decimal(f"{share * unit:.2g}").quantize(ZERO)
                 write.add(Budget(category_id=categories[key], year=year.first_on.year, amount=amount))
-    finance.save_receivable(
+    ledger.save_receivable(
         SaveReceivable(
             called_on=today - timedelta(days=6),
             amount=-Decimal(max(1, round(unit * (19 if is_club else 1)))),
@@ -107,7 +108,7 @@ def create_demo_book(app: Application, *, is_club: bool) -> None:
             counterparty="Paul Garnier",
         )
     )
-    finance.set_cleared([row.id for row in payments if row.booked_on < last_statement_on], True)
+    ledger.set_cleared([row.id for row in payments if row.booked_on < last_statement_on], True)
 
 
 def _iter_items(

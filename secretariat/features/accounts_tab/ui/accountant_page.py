@@ -244,7 +244,8 @@ class AccountingExportView(Page):
 
     def export_rows(self) -> None:
         """Ask for a destination, then write the accountant's ZIP file with the ticked documents."""
-        accounts, accounting = self.accounts, self.context.opened.closing
+        accounts = self.accounts
+        closing = self.context.opened.closing
         if accounts is None or accounts.is_empty or self._is_exporting:
             return
         target = self.context.ask_save(
@@ -254,7 +255,7 @@ class AccountingExportView(Page):
             self._is_exporting = True
             act(
                 self.context,
-                partial(accounting.export_archive, target, accounts.span, self.pieces.selected_documents()),
+                partial(closing.export_archive, target, accounts.span, self.pieces.selected_documents()),
                 lane="files",
                 title=_("Making the accountant’s file"),
                 on_done=partial(self._on_exported, accounts, target),
@@ -316,7 +317,8 @@ class AccountingExportView(Page):
     @needs(Permission.MONEY)
     def lock_period(self) -> None:
         """Ask for confirmation, then lock the displayed period. Enter answers « Pas maintenant »."""
-        accounts, accounting = self.accounts, self.context.opened.closing
+        accounts = self.accounts
+        closing = self.context.opened.closing
         assert accounts is not None
         message = _("Transactions in this period will no longer be editable. You can unlock it by giving a reason.")
         if count := len(accounts.gaps):
@@ -324,7 +326,7 @@ class AccountingExportView(Page):
         question = _("Lock the accounts until {date}?", date=format_short_date(accounts.span.last_on))
         if self.context.ask(self, question, message, verb=pgettext("books", "Lock"), safe=_("Not now")):
             self.pieces.export_button.setFocus()
-            act(self.context, lambda _progress: accounting.lock(accounts.span.last_on))
+            act(self.context, lambda _progress: closing.lock(accounts.span.last_on))
 
     def build_more_menu(self) -> QMenu:
         """Build the menu of rare actions: unlock, edit account numbers, save an earlier export again."""

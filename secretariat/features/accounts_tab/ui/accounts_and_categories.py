@@ -110,11 +110,9 @@ class AccountsList(BookList[AccountRow]):
             message = _("This account still holds {amount}. Record a transfer to empty it first.")
             self.context.notify(message.format(amount=self.format_amount(row.balance)), kind="refused")
             return
-        command, finance = (
-            replace(_build_account_command(row), is_closed=not row.is_closed),
-            self.context.opened.ledger,
-        )
-        act(self.context, lambda _progress: finance.save_account(command), owner=self)
+        command = replace(_build_account_command(row), is_closed=not row.is_closed)
+        ledger = self.context.opened.ledger
+        act(self.context, lambda _progress: ledger.save_account(command), owner=self)
 
     def new_record(self) -> None:
         self._request_edit(None)
@@ -153,7 +151,8 @@ class AccountsList(BookList[AccountRow]):
 
 def open_opening_balances_form(beside: BookList[BookLine], first_on: date) -> None:
     """Ask what each account held at the start, and what a savings account held if there is none yet."""
-    book, finance = beside.host.book, beside.context.opened.ledger
+    book = beside.host.book
+    ledger = beside.context.opened.ledger
     form = RecordForm(beside.context, "opening_balances", None)
     opened_on = form.add_date("opened_on", _("Date of the balances"), first_on, required=True, tense=DateTense.PAST)
     accounts = [row for row in book.accounts if not row.is_closed and row.kind is not AccountKind.CHEQUES]
@@ -174,7 +173,7 @@ def open_opening_balances_form(beside: BookList[BookLine], first_on: date) -> No
         )
 
     hint = _("Choose the date on which your books start, then enter the balances on that morning.")
-    beside.pane.edit_beside(form, _("Opening balances"), build_commands, finance.save_accounts, hint=hint)
+    beside.pane.edit_beside(form, _("Opening balances"), build_commands, ledger.save_accounts, hint=hint)
 
 
 class FinanceCategoriesList(BookList[FinanceCategoryRow]):
@@ -213,11 +212,11 @@ class FinanceCategoriesList(BookList[FinanceCategoryRow]):
         ]
 
     def _toggle_hidden(self, row: FinanceCategoryRow) -> None:
-        finance = self.context.opened.ledger
+        ledger = self.context.opened.ledger
         command = SaveFinanceCategory(
             id=row.id, version=row.version, name=row.name, kind=row.kind, is_hidden=not row.is_hidden
         )
-        act(self.context, lambda _progress: finance.save_category(command), owner=self)
+        act(self.context, lambda _progress: ledger.save_category(command), owner=self)
 
     def new_record(self) -> None:
         self._request_edit(None)

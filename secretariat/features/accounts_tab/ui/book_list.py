@@ -48,7 +48,8 @@ class BookList(ListPage[R]):
     permission = Permission.MONEY
 
     def __init__(self, host: BookHost) -> None:
-        self.host, self.service = host, host.context.opened.service(TransactionListService)
+        self.host = host
+        self.service = host.context.opened.service(TransactionListService)
         super().__init__(host.context)
         self.live.clear()
 

@@ -387,11 +387,13 @@ class FinancialReportPage(Page):
         """Pass a reloaded report to ``call``, so that it includes the budget just typed."""
         if self.detail is not None:
             self._commit_typing()
-            service, year = self.context.opened.ledger, self.detail.report.year
+            service = self.context.opened.ledger
+            year = self.detail.report.year
             act(self.context, lambda _progress: service.report(year), on_done=call, owner=self)
 
     def _preview(self, report: FinancialReport) -> None:
-        service, title = self.context.opened.ledger, format_report_title(report)
+        service = self.context.opened.ledger
+        title = format_report_title(report)
         preview_print(
             self.context,
             self,

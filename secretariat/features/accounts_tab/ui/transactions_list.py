@@ -488,10 +488,12 @@ class TransactionsList(BookList[BookLine]):
             if not self.context.ask(self, question.format(count=len(rows)), verb=_("Continue"), is_final=False):
                 return
         self._ticks |= {row.id: (row, is_ticked) for row in rows}
-        ids, account_id, finance = [row.id for row in rows], self.filter.account_id, self.context.opened.ledger
+        ids = [row.id for row in rows]
+        account_id = self.filter.account_id
+        ledger = self.context.opened.ledger
         act(
             self.context,
-            lambda _progress: finance.set_cleared(ids, is_ticked, account_id),
+            lambda _progress: ledger.set_cleared(ids, is_ticked, account_id),
             on_refused=self._forget_ticks,
             owner=self,
             is_quiet=len(rows) == 1,

@@ -345,10 +345,10 @@ class ConversionNotesDialog(ModalDialog):
 
     @needs(Permission.MONEY)
     def _mark_read(self) -> None:
-        finance = self._context.opened.ledger
+        ledger = self._context.opened.ledger
         act(
             self._context,
-            lambda _progress: finance.mark_conversion_notes_read(),
+            lambda _progress: ledger.mark_conversion_notes_read(),
             on_done=lambda _none: self.accept(),
             owner=self,
         )

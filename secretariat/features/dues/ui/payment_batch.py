@@ -293,7 +293,8 @@ class PaymentBatchView(QWidget):
     def _make_deposit_slip(self) -> None:
         lines = self.lines()
         cheques = [cheque for cheque in lines if cheque.kept_until is None]
-        ids, banks = [cheque.id for cheque in cheques], self.row.cache.destinations.list_accounts(PaymentMethod.CHEQUE)
+        ids = [cheque.id for cheque in cheques]
+        banks = self.row.cache.destinations.list_accounts(PaymentMethod.CHEQUE)
 
         def on_created(deposit_slip: DepositSlipRow) -> None:
             # Keep the ids of deposited cheques, so that they reappear if the slip is undone.

@@ -122,7 +122,8 @@ class PaymentEntry:
 
     def split_own_amount(self, cache: PayerCache) -> PaymentSplit:
         """Split the payer's part among the payer's debts."""
-        account, amount = self.get_account(cache), max(self.own_amount, ZERO)
+        account = self.get_account(cache)
+        amount = max(self.own_amount, ZERO)
         if self.is_whole:
             return PaymentSplit(parts={}, rest=amount)
         if self.ticked is not None:
@@ -207,7 +208,8 @@ class PaymentEntry:
 
     def get_amount_hint(self, cache: PayerCache) -> FieldHint:
         """Return the hint comparing the amount with the dues, such as « Reste 300,00 € »."""
-        account, split = self.get_account(cache), self.split_own_amount(cache)
+        account = self.get_account(cache)
+        split = self.split_own_amount(cache)
         if self.is_whole:
             return "", ""
         if not self.amount or not (self.party_id or account.dues) or (self.category_id and not split.parts):

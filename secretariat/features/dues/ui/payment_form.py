@@ -100,7 +100,8 @@ class PaymentForm(CardPanel):
         self.paid_on = DateEdit(DateTense.PAST, today(), today=today)
         self.method.set_value(PaymentMethod.CHEQUE)
         with_accessible_name(self.paid_on, _("Received on"), width=140)
-        self.name, self.amount = PayerNameEdit(cache, screen), MoneyEdit()
+        self.name = PayerNameEdit(cache, screen)
+        self.amount = MoneyEdit()
         self.number, self.bank, self.reference = SelectOnFocusEdit(), SelectOnFocusEdit(), SelectOnFocusEdit()
         self.fields: dict[QWidget, FieldRow] = {
             control: FieldRow(text, control)
@@ -540,7 +541,8 @@ class PaymentForm(CardPanel):
         set_shown(self.see_duplicate_link, bool(self._duplicate_number))
 
     def _validate(self) -> bool:
-        cache, entry = self.cache, self.read_entry()
+        cache = self.cache
+        entry = self.read_entry()
         checks = [
             (self.fields[self.name], entry.find_payer_problem()),
             (self.fields[self.amount], _get_field_error(self.amount, N_("Enter the amount."))),
@@ -616,7 +618,8 @@ class PaymentForm(CardPanel):
     def _on_other_member_chosen(self, other: OtherMemberLine) -> None:
         """Give the excess to the other member; without excess, add its dues to a suggested amount."""
         other.part.set_value(None)
-        entry, account = self.read_entry(), self.cache.get_account(other.name.choice)
+        entry = self.read_entry()
+        account = self.cache.get_account(other.name.choice)
         payer_account = entry.get_account(self.cache)
         spare = entry.own_amount - payer_account.expected_amount
         if spare <= 0 and entry.own_amount == payer_account.expected_amount:

@@ -56,8 +56,10 @@ class OtherMemberLine(QWidget):
 
     def __init__(self, cache: PayerCache, screen: QWidget, payer: PayerNameEdit) -> None:
         super().__init__()
-        self.name, self.part = PayerNameEdit(cache, screen, payer), MoneyEdit(currency=get_currency(cache.currency))
-        self.name_field, self.part_field = FieldRow(_("Also pays for"), self.name), FieldRow(_("Its part"), self.part)
+        self.name = PayerNameEdit(cache, screen, payer)
+        self.part = MoneyEdit(currency=get_currency(cache.currency))
+        self.name_field = FieldRow(_("Also pays for"), self.name)
+        self.part_field = FieldRow(_("Its part"), self.part)
         self.credit = button("", "link", on=self.credit_requested.emit)
         self.gift = button(_("The rest is a gift"), "link", on=self.gift_requested.emit)
         self.remove = icon_button("x", _("Remove this line"), on=self.closed.emit)
