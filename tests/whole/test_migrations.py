@@ -78,6 +78,7 @@ FROZEN = {
     "0040_listed_answers.py": "da948a8d1c17f2a6",
     "0041_projects_without_call.py": "72c455d2e1dc5fa8",
     "0042_enrolments.py": "3edeedb4ca787197",
+    "0043_money_received.py": "21fdf9b55bbd483a",
 }
 
 
