@@ -28,7 +28,14 @@ from secretariat.features.ledger.rules import AdjustmentKind
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.models import Membership
 from secretariat.features.members.rules import State
-from tests.helpers.services.dues_sample import build_dues_call, find_parties_to_remind, prepare_with_dues
+from tests.helpers.services.dues_sample import (
+    add_member,
+    build_dues_call,
+    find_parties_to_remind,
+    prepare,
+    prepare_with_dues,
+    save_scale,
+)
 from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.both_databases
@@ -68,6 +75,16 @@ def test_a_cheque_does_not_come_back_before_it_was_received_nor_tomorrow(app: Ap
     with pytest.raises(ValidationError) as refused:
         app.dues.cancel_payment(CancelPayment(id=payment, version=1, reason="Impayé", ended_on=ended_on))
     assert set(refused.value.errors) == {"ended_on"}
+
+
+def test_a_company_left_out_of_a_backdated_call_has_missed_no_deadline(app: Application, clock: FixedClock) -> None:
+    prepare(app)
+    newcomer = add_member(app, "Altéa", headcount=5, joined_on=date(2027, 5, 20))
+    app.dues.call_dues(build_dues_call(save_scale(app)))
+    assert app.dues.dues_status(newcomer).called == 0
+    assert app.dues.dues_status(newcomer).is_up_to_date
+    clock.instant = JANUARY
+    assert app.dues.dues_status(newcomer, YEAR_END).is_up_to_date
 
 
 def test_a_payment_that_is_undone_was_never_there(app: Application, clock: FixedClock) -> None:

@@ -84,6 +84,8 @@ def _add_renewals(session: Session, on: date, results: dict[int, DuesStatusResul
         expected[party_id] = (amount, starts_on, terms.label)
     is_club = terms.origin is DuesOrigin.AUTOMATIC
     later_ids = load_later_joiner_ids(session, terms.year) if is_club else ()
+    # The deadline of a call does not bind those who joined after it: nothing has been asked of them yet.
+    newcomer_ids = _load_joined_after_call_ids(session, terms.year) if expected and not is_club else ()
     for party_id in party_ids:
         result = results[party_id]
         if party_id in later_ids and not result.unpaid:
@@ -92,13 +94,19 @@ def _add_renewals(session: Session, on: date, results: dict[int, DuesStatusResul
         # Where dues are called, an honorary member has nothing to renew.
         elif party_id in expected and (is_club or result.standing is not DuesStatus.EXEMPT):
             amount, starts_on, label = expected[party_id]
-            has_missed = amount > 0 and on > max(terms.last_day_to_pay or date.max, starts_on)
+            is_past_deadline = on > max(terms.last_day_to_pay or date.max, starts_on)
+            has_missed = amount > 0 and is_past_deadline and party_id not in newcomer_ids
             result = replace(result, renewal=amount, has_missed_renewal=has_missed)
             if not result.unpaid:
                 result = replace(result, standing=DuesStatus.TO_RENEW)
             if not result.unpaid or (has_missed and result.standing.is_up_to_date):
                 result = replace(result, reason=(N_("not renewed for {year}"), {"year": label}))
             results[party_id] = result
+
+
+def _load_joined_after_call_ids(session: Session, year: int) -> frozenset[int]:
+    called_on = select(Campaign.called_on).where(Campaign.year == year).scalar_subquery()
+    return frozenset(session.scalars(select(Membership.party_id).where(Membership.joined_on > called_on)))
 
 
 def _load_relevant_dues(session: Session, on: date, party_ids: Collection[int] | None) -> dict[int, tuple[Any, ...]]:
