@@ -31,6 +31,7 @@ from tests.helpers.reusable_database import NAME, get_reusable_database
 from tests.helpers.selection import Selection, is_slow
 from tests.helpers.setup_cache import build_file_once, cache_migrated_schema, skip_file_checks
 from tests.helpers.sql_cache import share_compiled_statements
+from tests.helpers.stress_rounds import IS_FULL
 
 pytest.register_assert_rewrite("tests.helpers.services", "tests.helpers.ui")
 os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
@@ -38,7 +39,8 @@ os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
 os.environ["PYTHON_KEYRING_BACKEND"] = "keyring.backends.fail.Keyring"
 
 # No deadline: examples can be slow on a busy machine.
-settings.register_profile("patient", deadline=None)
+# The same commit gets the same examples, and so the same verdict. A full run draws new ones.
+settings.register_profile("patient", deadline=None, derandomize=not IS_FULL)
 settings.load_profile("patient")
 share_compiled_statements()
 cache_migrated_schema()

@@ -6,12 +6,12 @@ import os
 
 import pytest
 
-_IS_FULL = os.environ.get("SECRETARIAT_PROOFS") == "full"
+IS_FULL = os.environ.get("SECRETARIAT_PROOFS") == "full"
 
 # Marks tests that need unlimited time in a full run.
-long_timeout = pytest.mark.timeout(0 if _IS_FULL else 600)
+long_timeout = pytest.mark.timeout(0 if IS_FULL else 600)
 
 
 def rounds(few: int, full: int) -> int:
     """Return ``few``, or ``full`` when ``SECRETARIAT_PROOFS`` is set to « full »."""
-    return full if _IS_FULL else few
+    return full if IS_FULL else few
