@@ -124,14 +124,9 @@ def _parse_election_json(data: bytes, name: str) -> dict[str, Any]:
             tool = "Helios" if "cast_url" in parsed or "short_name" in parsed else "Belenios"
             return {"tool": tool, "questions": [_parse_question(question) for question in parsed["questions"]]}
         results = parsed["result"] if isinstance(parsed, dict) else parsed
-        counted = [
-            [
-                [_parse_count(grade) for grade in entry] if isinstance(entry, list) else _parse_count(entry)
-                for entry in result
-            ]
-            for result in results
-        ]
-        if not counted or any(len(set(map(type, result))) > 1 for result in counted):
+        # A question whose ballots rank or grade the answers has no totals; the others can still be read.
+        counted = [[] if _holds_ballots(result) else list(map(_parse_count, result)) for result in results]
+        if not any(counted):
             raise ValueError("no result")
     except (ValueError, TypeError, KeyError, AttributeError, RecursionError):
         raise UnreadableFileError(
@@ -140,14 +135,16 @@ def _parse_election_json(data: bytes, name: str) -> dict[str, Any]:
     return {"tool": "Belenios" if isinstance(parsed, dict) else "Helios", "results": counted}
 
 
+def _holds_ballots(result: list[Any]) -> bool:
+    return all(isinstance(entry, list) for entry in result)
+
+
 def _parse_question(question: dict[str, Any]) -> list[Any]:
     definition = question.get("value", question)
-    grades = (question.get("extra") or {}).get("grades", ())
     return [
         str(definition["question"]),
         list(map(str, definition["answers"])),
         bool(definition.get("blank")),
-        list(map(str, grades)),
     ]
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property, partial
 from itertools import chain
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from secretariat.core.errors import UserError
 
@@ -83,12 +83,11 @@ class ParsedTable:
 
 
 class VoteFileQuestion(NamedTuple):
-    """Hold a question of an election file. If ``has_blank``, blanks are counted first; best grade first."""
+    """Hold a question of an election file. If ``has_blank``, blanks are counted first."""
 
     text: str
     answers: Sequence[str]
     has_blank: bool
-    grades: Sequence[str]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -96,8 +95,7 @@ class VoteFile:
     """Hold a voting tool's export: a table, an election's ``questions``, or its ``results``.
 
     ``tool`` is empty if not recognised. Every row has one cell per header; if ``is_shifted``, the headers may be
-    misaligned. A result is the vote count per answer or, for a graded question, the ballots with a grade from 1 per
-    answer. ``warnings`` are already translated.
+    misaligned. A result is the vote count per answer. ``warnings`` are already translated.
     """
 
     name: str
@@ -107,5 +105,5 @@ class VoteFile:
     rows: Sequence[Row] = ()
     is_shifted: bool = False
     questions: Sequence[VoteFileQuestion] = ()
-    results: Sequence[Sequence[Any]] = ()
+    results: Sequence[Sequence[int]] = ()
     warnings: Sequence[str] = ()

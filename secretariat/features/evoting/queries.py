@@ -45,7 +45,6 @@ from secretariat.features.meetings.voting.rules.enums import (
     ResolutionState,
     RoundState,
     VoteProcedure,
-    VotingMethod,
 )
 from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary
 from secretariat.features.members.models import Party
@@ -148,17 +147,13 @@ def _iter_resolution_polls(session: Session, meeting: Meeting, live_meeting: Liv
         marks = queries.load_ballot_marks(session, resolution_id=row.id)
         cast |= {party_id: mark.counted_as for party_id, mark in marks.items()}
         boxes = load_records_by(session, OnlineBox.resolution_id, row.id, OnlineBox.id) if cast else []
-        is_empty = row.stage.voting_method is VotingMethod.FOR_AGAINST and not (
-            row.election_id or row.text.strip() or cast
-        )
+        is_empty = not (row.election_id or row.text.strip() or cast)
         if is_empty and row.agenda_item_id in to_elect and row.state is ResolutionState.PENDING:
             blocked_reason = N_("enter its candidates first, or the text to be voted")
         yield Poll(
             id=row.id,
             title=row.title,
             number=row.number,
-            round=row.stage.number,
-            stage=row.stage,
             scales=queries.load_counting_rules(session, meeting, row.rule, build_electorate(moment, recused)),
             is_secret=row.method is VoteProcedure.SECRET,
             blocked_reason=blocked_reason
@@ -168,7 +163,7 @@ def _iter_resolution_polls(session: Session, meeting: Meeting, live_meeting: Liv
             is_online_only=row.method is VoteProcedure.ELECTRONIC,
             recused=recused,
             cast=cast,
-            carried=frozenset(map_givers_to_holders(box for box in boxes if box.number == row.stage.number)),
+            carried=frozenset(map_givers_to_holders(boxes)),
             counted=queries.load_counts(session, row.id),
         )
 

@@ -185,7 +185,6 @@ class EvotingService(ResolutionVotingActions, RoundActions):
             )
             resolution.opened_at = resolution.opened_at or unit.now
             explanation = format_late_count_note(unit.now, ZoneInfo(meeting.time_zone))
-            resolution.settled = "" if settled in CHOICES_BY_COUNT_KEY else settled
             self._proclaim(unit, meeting, resolution, moment, unit.now, CHOICES_BY_COUNT_KEY.get(settled), explanation)
             return
         election = unit.get(Election, poll.id)

@@ -122,7 +122,7 @@ def load_opinions(session: Session, *conditions: Any) -> tuple[OpinionRow, ...]:
             given_on=meeting.held_on,
             reference=reference,
             state=vote.state,
-            figures=VoteFigures.from_json(vote.figures) if vote.figures else None,
+            figures=VoteFigures.from_json(vote.figures) if vote.figures and not vote.result_text else None,
             recused=tuple(recused[vote.id]),
             voted_text=vote.text,
             is_amended=vote.text.split() != examination.text.split(),

@@ -19,9 +19,8 @@ from secretariat.features.meetings.live_meeting.commands import CorrectRoll
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules import Ballot
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteChannel, VoteProcedure, VotingMethod
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
@@ -59,10 +58,9 @@ def secrets(held: EvotingSample) -> list[bool]:
 
 def test_a_vote_whose_file_was_taken_openly_never_becomes_secret(held: EvotingSample) -> None:
     voting = held.app.voting
-    voting.set_question(held.first, VoteQuestion(way=VotingMethod.VERSIONS, proposals=("Rouge", "Vert")))
     election, _ids = held.add_election(*NAMES, is_secret=False)
-    held.import_votes(build_vote_file(f"{FIRST};Élection du conseil", "1;Rouge;Lucie Vannier", "2;Vert;Omar Sablier"))
-    with pytest.raises(VoteStateError, match="devenir secret"):
+    held.import_votes(build_vote_file(f"{FIRST};Élection du conseil", "1;Pour;Lucie Vannier", "2;Contre;Omar Sablier"))
+    with pytest.raises(VoteStateError, match="secret"):
         voting.set_method(held.first, VoteProcedure.SECRET)
     body = held.app.meetings.detail(held.meeting).body_id
     same = SaveElection(meeting_id=held.meeting, body_id=body, seats=2, election_id=election, is_secret=False)

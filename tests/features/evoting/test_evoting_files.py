@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import shutil
 from datetime import UTC, date
 from pathlib import Path
@@ -25,8 +24,7 @@ from secretariat.features.evoting.rules.voter_list_export import (
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.voting.commands import SaveResolution
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteProcedure, VotingMethod
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteProcedure
 from secretariat.formats.sandboxed_readers import open_votes
 from secretariat.formats.table_types import UnreadableFileError
 from tests.helpers.services.evoting_sample import (
@@ -323,8 +321,6 @@ def test_names_come_in_one_cell_or_in_a_column_each_and_too_many_void_a_ballot(h
 
 def test_the_questions_that_leave_are_known_when_they_come_back(held: EvotingSample) -> None:
     voting = held.app.voting
-    voting.set_question(held.first, VoteQuestion(way=VotingMethod.VERSIONS, proposals=("Rennes", "Brest", "Vannes")))
-    voting.set_question(held.second, VoteQuestion(way=VotingMethod.MENTIONS, proposals=("Un", "Deux", "Trois")))
     voting.save_resolution(SaveResolution(meeting_id=held.meeting, title="Budget (2026)"))
     _election, (lucie, hugo) = held.add_election("Lucie Vannier", "Hugo Pelletan", kind=ElectionKind.APPROVAL)
     blocks = [
@@ -336,24 +332,15 @@ def test_the_questions_that_leave_are_known_when_they_come_back(held: EvotingSam
     columns = [["Numéro", "1", "2"], *(block[:3] for block in blocks)]
     reading = held.examine(build_vote_file(*("\t".join(line) for line in zip(*columns, strict=True))))
     assert [dict(box.total_counts) for box in reading.boxes] == [
-        {"A": 1, "B": 1},
-        dict.fromkeys(("A1", "B1", "C1", "A2", "B2", "C2"), 1),
+        {"for_count": 1, "against_count": 1},
+        {"for_count": 1, "against_count": 1},
         {"for_count": 1, "against_count": 1},
         {str(lucie): 1, str(hugo): 1, f"-{lucie}": 1, f"-{hugo}": 1, "ballot_count": 2},
     ]
 
 
-def test_the_grades_of_belenios_are_counted_as_it_does(held: EvotingSample) -> None:
-    question = VoteQuestion(way=VotingMethod.MENTIONS, proposals=("Un", "Deux", "Trois")).validate()
-    held.app.voting.set_question(held.first, question)
-    value = {"question": "Rapport moral", "answers": question.proposals}
-    asked = {"value": value, "extra": {"grades": question.mentions}}
-    ballots = [[1, 2, 5], [2, 2, 5], [0, 0, 0], [1, 0, 3], [1, 3, 4]]
-    files = (
-        parse_vote_file(json.dumps(payload).encode()) for payload in ({"questions": [asked]}, {"result": [ballots]})
-    )
-    (box,) = held.import_votes(load_sample_votes(RECORDS), *files).boxes_to_record
-    assert box.total_counts == {"A1": 2, "A2": 1, "B2": 2, "B3": 1, "C4": 1, "C5": 2, "blank_count": 1, "null_count": 1}
+def test_a_graded_question_of_belenios_has_no_totals() -> None:
+    assert parse_vote_file(b'{"result": [[[1, 2], [2, 2]], [3, 1]]}').results == [[], [3, 1]]
 
 
 def test_the_voters_file_carries_the_pouvoirs_and_comes_back_recognised(held: EvotingSample) -> None:

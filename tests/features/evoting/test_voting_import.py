@@ -26,10 +26,8 @@ from secretariat.features.meetings.voting.rules.enums import (
     ResolutionState,
     VoteChannel,
     VoteProcedure,
-    VotingMethod,
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError, VotingNotAllowedError
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
 from secretariat.formats.table_reader import read_table
@@ -297,10 +295,9 @@ def test_a_meeting_held_wholly_online_is_decided_by_its_file(app: Application, c
 
 def test_a_vote_that_starts_again_forgets_its_file(app: Application, clock: FixedClock) -> None:
     held = prepare_evoting(app, clock)
-    held.import_votes(build_vote_file(FIRST, "1;Pour"))
-    app.voting.set_question(
-        held.first, VoteQuestion(way=VotingMethod.VERSIONS, proposals=("Un", "Deux")), starts_again=True
-    )
+    election, _ids = held.add_election("Lucie Vannier", "Omar Sablier")
+    held.import_votes(build_vote_file("Numéro;Élection du conseil", "1;Lucie Vannier"))
+    app.voting.set_election_kind(election, ElectionKind.APPROVAL, starts_again=True)
     assert app.service(EvotingService).load_import_context(held.meeting).imports == ()
 
 

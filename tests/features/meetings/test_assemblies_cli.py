@@ -129,19 +129,12 @@ def test_an_unknown_meeting_is_one_sentence(run: Run, demo: Path, command: tuple
 
 def test_the_way_of_voting_is_set_listed_and_printed(run: Run, demo: Path, tmp_path: Path) -> None:
     past = reference(run, demo, status="closed")
-    assert "Pour ou contre" in run("--db", demo, "resolutions", past, "list").out
+    assert "Adoptée" in run("--db", demo, "resolutions", past, "list").out
     assert json.loads(run("--db", demo, "elections", past, "list", "--json").out)[0]["elected"]
     assert run("--db", demo, "elections", past, "way", "1", "approval").code == 1
     assembly = coming(run, demo)
-    asking = ("--db", demo, "resolutions", assembly, "way")
-    assert run(*asking, "99", "versions").code == run(*asking, "1", "versions", "--text", "Seule").code == 1
-    assert run(*asking, "1", "versions", "--text", "Ici", "--text", "Là").code == 0
     resolution = json.loads(run("--db", demo, "resolutions", assembly, "list", "--json").out)[0]
-    assert (resolution["way"], resolution["proposals"], resolution["retained"]) == (
-        "versions",
-        {"A": "Ici", "B": "Là"},
-        None,
-    )
+    assert (resolution["state"], resolution["rounds"]) == ("pending", [])
     assert run("--db", demo, "resolutions", assembly, "ballots", "--resolutions", "1", tmp_path / "a.pdf").code == 0
     assert run("--db", demo, "elections", assembly, "way", "1", "approval").code == 0
     assert run("--db", demo, "elections", assembly, "ballots", "1", tmp_path / "b.pdf").code == 0

@@ -17,7 +17,6 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.minutes.commands import (
     AddAnnex,
-    CorrectEarlierRound,
     CorrectOpening,
     CorrectRollCall,
     CorrectVote,
@@ -31,16 +30,10 @@ from secretariat.features.meetings.voting.rules.enums import (
     ElectionKind,
     ResolutionState,
     VoteProcedure,
-    VotingMethod,
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.service.base_and_state_checks import NotAVoterError, VoteStateError
-from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (
-    TooManyVotesError,
-    VoteCountMismatchError,
-)
 from secretariat.features.members.rules import Channel
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.evoting_sample import EVENING, EvotingSample, prepare_evoting
@@ -99,34 +92,6 @@ def test_a_round_gets_its_true_figures_unless_others_would_be_elected(held: Evot
         writing.correct_round(replace(typed, ballot_count=8))
     held.app.undo()
     assert "Hugo Pelletan (5 oui, 1 non)" in minutes(held)
-
-
-def test_each_round_between_versions_is_corrected_while_the_rounds_stay_the_same(held: EvotingSample) -> None:
-    held.app.voting.set_question(
-        held.first, VoteQuestion(way=VotingMethod.VERSIONS, proposals=("Rouge", "Vert", "Bleu"))
-    )
-    vote(held, held.first, counts(A=3, B=3, C=1), counts(A=4, B=3))
-    correct(held, held.first, A=2, B=5)
-    assert "La version B est **retenue** par 5 voix" in minutes(held)
-    assert held.app.history()[0].label.endswith("version B retenue")
-    earlier = CorrectEarlierRound(resolution_id=held.first, number=1, counts=counts(A=2, B=2, C=1, abstention_count=2))
-    held.app.minutes.correct_earlier_round(earlier)
-    assert "2 pour A, 2 pour B et 1 pour C" in minutes(held)
-    with pytest.raises(ResultWouldChangeError):
-        held.app.minutes.correct_earlier_round(replace(earlier, counts=counts(A=3, B=1, C=3)))
-    with pytest.raises(TooManyVotesError):
-        correct(held, held.first, A=8, B=1)
-
-
-def test_mentions_are_corrected_when_each_proposal_has_as_many(held: EvotingSample) -> None:
-    held.app.voting.set_question(
-        held.first, VoteQuestion(way=VotingMethod.MENTIONS, proposals=("Rouge", "Vert", "Bleu"))
-    )
-    vote(held, held.first, counts(A1=7, B2=7, C3=7))
-    with pytest.raises(VoteCountMismatchError):
-        correct(held, held.first, A1=7, B2=6, C3=7)
-    correct(held, held.first, A3=7, B2=7, C4=7)
-    assert "La proposition B obtient" in minutes(held)
 
 
 def test_a_whole_list_is_recounted_and_stays_elected(held: EvotingSample) -> None:

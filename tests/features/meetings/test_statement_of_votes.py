@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import csv
 import io
-from dataclasses import replace
 
 import pypdf
 
@@ -12,10 +11,10 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.meetings.voting.commands import RecordRound
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
-from tests.helpers.rules.voting_methods import mentions, versions
+from tests.helpers.rules.voting_methods import mentions
 from tests.helpers.services.board_sample import check_in_all_and_open, prepare_board
 from tests.helpers.services.voting_elections import add_election, stand
-from tests.helpers.services.voting_methods import HOURS, VERSIONS, count, opened
+from tests.helpers.services.voting_methods import HOURS, count, opened
 from tests.helpers.services.voting_sample import VotingSample, add_resolution, board_in_session
 
 
@@ -54,24 +53,6 @@ def test_minutes_hold_every_vote_and_an_extract_its_own(app: Application, clock:
     file = io.BytesIO()
     app.minute_book.print_extract(board.meeting, [1], file)
     assert {line[0] for line in held(file.getvalue())} == {"1"}
-
-
-def test_each_round_between_versions_is_held_with_the_final_vote(app: Application, clock: FixedClock) -> None:
-    board = opened(app, clock, replace(VERSIONS, has_final_vote=True))
-    for tally in (versions(6, 8, 3), versions(9, 8)):
-        count(board, tally)
-        app.voting.proclaim(board.resolution)
-    board.vote(15, 2)
-    app.voting.proclaim(board.resolution)
-    assert counted(board) == [
-        ("1", "A. Trois collèges.", "Pour", "6", "Non retenue"),
-        ("1", "B. Deux *collèges*.", "Pour", "8", "Non retenue"),
-        ("1", "C. Un seul collège.", "Pour", "3", "Non retenue"),
-        ("2", "A. Trois collèges.", "Pour", "9", "Retenue"),
-        ("2", "B. Deux *collèges*.", "Pour", "8", "Non retenue"),
-        ("3", "A", "Pour", "15", "Adoptée"),
-        ("3", "A", "Contre", "2", "Adoptée"),
-    ]
 
 
 def test_mentions_are_held_by_their_words(app: Application, clock: FixedClock) -> None:

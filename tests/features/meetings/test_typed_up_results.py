@@ -23,10 +23,8 @@ from secretariat.features.meetings.minutes.documents import build_votes_csv
 from secretariat.features.meetings.minutes.rules.meeting_facts import ResolutionFact
 from secretariat.features.meetings.minutes.rules.vote_text import format_short_result
 from secretariat.features.meetings.rules import AttendanceStatus
-from secretariat.features.meetings.voting.commands import SaveResolution
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VotingMethod
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from tests.helpers.club import create_club
@@ -162,16 +160,6 @@ def test_an_unclear_result_is_refused(
     with pytest.raises(UserError, match=message):
         assembly.vote(counts, **fields)
     assert not assembly.app.voting.resolutions(assembly.id)
-
-
-def test_a_vote_between_versions_is_typed_up_round_by_round(assembly: Assembly) -> None:
-    question = VoteQuestion(way=VotingMethod.VERSIONS, proposals=("30 €", "35 €", "40 €"))
-    resolution = assembly.app.voting.save_resolution(
-        SaveResolution(meeting_id=assembly.id, agenda_item_id=assembly.budget, title="Budget", question=question)
-    )
-    assert assembly.vote({"A": 4, "B": 4, "C": 2}, resolution_id=resolution).is_missing
-    assert assembly.vote({"A": 3, "B": 7}, resolution_id=resolution).state is ResolutionState.ADOPTED
-    assert "retenue" in assembly.text()
 
 
 def test_correcting_an_election_corrects_the_mandates(assembly: Assembly) -> None:

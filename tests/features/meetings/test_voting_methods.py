@@ -4,33 +4,21 @@ from __future__ import annotations
 
 import io
 from dataclasses import replace
-from datetime import timedelta
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings.voting.commands import RecordRound, SaveCandidate, SaveResolution
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VoteProcedure
-from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.rules.resolution_question_types import NotOnBallotError, VoteQuestion
+from secretariat.features.meetings.voting.commands import RecordRound, SaveCandidate
+from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.features.meetings.voting.service.election_results import InvalidSlateError
-from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (
-    TooManyVotesError,
-    UnsettledTieError,
-    VoteCountMismatchError,
-)
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
-from secretariat.features.meetings.voting.service.voting_method_and_ties import TieSettlementError
 from tests.helpers.pdf.pdf_samples import texts
-from tests.helpers.rules.voting_methods import mentions, versions
 from tests.helpers.services.minutes_votes import written
-from tests.helpers.services.voting_colleges import by_college
-from tests.helpers.services.voting_colleges import count as count_colleges
 from tests.helpers.services.voting_elections import add_election, stand
-from tests.helpers.services.voting_methods import HOURS, VERSIONS, count, opened
+from tests.helpers.services.voting_methods import VERSIONS
 from tests.helpers.services.voting_sample import VotingSample, add_resolution, board_in_session
 from tests.helpers.tables import assert_undoable
 
@@ -41,109 +29,6 @@ def first_page(board: VotingSample, election: int = 0) -> str:
     file, writing = io.BytesIO(), board.app.minutes
     writing.print_ballots(election, file) if election else writing.print_resolution_ballots(board.meeting, file)
     return " ".join(texts(file.getvalue())[0].split())
-
-
-def test_a_version_is_retained_and_never_called_against(app: Application, clock: FixedClock) -> None:
-    board = board_in_session(app, clock)
-    assert_undoable(app, lambda: app.voting.set_question(board.resolution, VERSIONS))
-    assert first_page(board).count("Version B : Deux *collèges*.") == 4
-    app.voting.open_vote(board.resolution)
-    with pytest.raises(NotOnBallotError):
-        board.vote(17)
-    with pytest.raises(VoteStateError):
-        app.voting.set_method(board.resolution, VoteProcedure.ROLL_CALL)
-    count(board, versions(3, 12, 3))
-    with pytest.raises(TooManyVotesError):
-        app.voting.proclaim(board.resolution)
-    assert_undoable(app, lambda: count(board, versions(3, 10, 2, abstention_count=2)))
-    assert assert_undoable(app, lambda: app.voting.proclaim(board.resolution)).is_adopted
-    text = written(app, board.meeting)
-    assert r"**Version B** : Deux \*collèges\*." in text
-    assert "La version B est **retenue** par 10 voix, contre 3 pour A et 2 pour C ; 2 abstentions." in text
-
-
-def test_a_second_round_and_a_final_vote_are_all_told(app: Application, clock: FixedClock) -> None:
-    board = opened(app, clock, replace(VERSIONS, has_final_vote=True))
-    count(board, versions(6, 8, 3))
-    assert_undoable(app, lambda: app.voting.proclaim(board.resolution))
-    detail = app.voting.vote_detail(board.resolution)
-    assert (detail.resolution.state, detail.resolution.stage.letters) == (ResolutionState.OPEN, "AB")
-    assert detail.tally == VoteTally()
-    assert "Version C" not in first_page(board)
-    with pytest.raises(NotOnBallotError):
-        count(board, versions(6, 8, 3))
-    clock.instant += timedelta(minutes=5)
-    count(board, versions(9, 8))
-    app.voting.proclaim(board.resolution)
-    board.vote(15, 2)
-    app.voting.proclaim(board.resolution)
-    assert (
-        "**Premier tour**. 17 voix peuvent s’exprimer. Aucune version n’obtient les 9 voix requises (6 pour A, 8 pour B"
-        " et 3 pour C). Un autre tour a lieu entre B et A. **Deuxième tour**. 17 voix peuvent s’exprimer. La version A"
-        " est **retenue** par 9 voix, contre 8 pour B. **Vote final sur la version A**."
-        " Résolution **adoptée** par 15 voix pour et 2"
-    ) in written(app, board.meeting)
-
-
-def test_counted_votes_are_dropped_on_purpose_only(app: Application, clock: FixedClock) -> None:
-    board = opened(app, clock, VERSIONS)
-    count(board, versions(6, 8, 3))
-    app.voting.set_question(board.resolution, replace(VERSIONS, has_final_vote=True))
-    for other in (HOURS, VoteQuestion(), replace(VERSIONS, proposals=VERSIONS.proposals[::-1])):
-        with pytest.raises(VotesAlreadyCountedError):
-            app.voting.set_question(board.resolution, other)
-    assert_undoable(app, lambda: app.voting.set_question(board.resolution, HOURS, starts_again=True))
-    assert app.voting.vote_detail(board.resolution).counts == ()
-
-
-def test_mentions_are_told_with_their_table_and_a_perfect_tie_is_drawn(app: Application, clock: FixedClock) -> None:
-    board = opened(app, clock, HOURS)
-    page = first_page(board)
-    assert (page.count("Très bien"), page.count("Une proposition sans mention compte comme « À rejeter ».")) == (12, 4)
-    good, poor = (5, 6, 3, 2, 1), (1, 2, 3, 5, 6)
-    count(board, mentions(good, (5, 4, 3, 2, 1), poor))
-    with pytest.raises(VoteCountMismatchError, match="Il reste 2 voix à saisir"):
-        app.voting.proclaim(board.resolution, explanation="Deux bulletins perdus")
-    with pytest.raises(TieSettlementError):
-        app.voting.settle_tie(board.resolution)
-    count(board, mentions(good, good, poor))
-    with pytest.raises(UnsettledTieError):
-        app.voting.proclaim(board.resolution)
-    with pytest.raises(TieSettlementError):
-        app.voting.settle_tie(board.resolution, "C")
-    drawn = app.voting.settle_tie(board.resolution)
-    with pytest.raises(TieSettlementError):
-        app.voting.settle_tie(board.resolution)
-    app.voting.proclaim(board.resolution)
-    text = written(app, board.meeting)
-    assert "| C | 1 | 2 | 3 | 5 | 6 | Insuffisant |" in text
-    assert f"A et B étant à égalité, le tirage au sort les départage. La proposition {drawn} obtient la mention" in text
-
-
-def test_the_chair_decides_between_equal_versions_where_statutes_say_so(app: Application, clock: FixedClock) -> None:
-    board = opened(app, clock, replace(VERSIONS, proposals=("Ici.", "Là.")), casting_vote=True)
-    count(board, versions(8, 8, abstention_count=1))
-    with pytest.raises(TieSettlementError):
-        app.voting.settle_tie(board.resolution)
-    app.voting.settle_tie(board.resolution, "B")
-    app.voting.proclaim(board.resolution)
-    assert "A et B étant à égalité, la voix prépondérante d" in written(app, board.meeting)
-
-
-def test_versions_are_weighed_by_college(app: Application, clock: FixedClock) -> None:
-    resolution = by_college(app, clock)
-    app.voting.set_question(resolution, VERSIONS)
-    detail = app.voting.vote_detail(resolution)
-    votes = detail.colleges
-    count_colleges(app, resolution, Entreprises=versions(0, votes["Entreprises"]), Écoles=versions(votes["Écoles"]))
-    assert app.voting.proclaim(resolution).score == "2/3"
-    assert "font 66,7 % pour B, 33,3 % pour A et 0 % pour C." in written(app, detail.resolution.meeting_id)
-
-
-def test_the_way_is_set_beforehand_with_the_text(app: Application, clock: FixedClock) -> None:
-    board = board_in_session(app, clock)
-    app.voting.save_resolution(SaveResolution(meeting_id=board.meeting, title="Horaires", question=HOURS))
-    assert app.voting.resolutions(board.meeting)[-1].question.mentions[0] == "Très bien"
 
 
 def test_each_candidate_is_approved_where_the_statutes_say_so(app: Application, clock: FixedClock) -> None:

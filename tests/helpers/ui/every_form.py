@@ -82,11 +82,8 @@ from secretariat.features.meetings.ui.meeting_forms import (
 )
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.signing import MinutesWorkflow
-from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor, VotingMethodEditor
+from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
 from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard
-from secretariat.features.meetings.voting.commands import SaveResolution
-from secretariat.features.meetings.voting.rules import enums as question_enums
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui import status_and_headcount_dialogs
 from secretariat.features.member_directory.ui.bulk_edit_dialogs import (
@@ -400,18 +397,6 @@ def a_sitting(window: MainWindow) -> LiveMeetingPage:
     return page
 
 
-def the_versions(window: MainWindow) -> None:
-    page = a_sitting(window)
-    if not any(point.resolution for point in page.points):
-        page.app.voting.save_resolution(SaveResolution(meeting_id=page.meeting_id, title="Horaires"))
-        settle(window)
-    point = next(point for point in page.points if point.resolution)
-    assert point.resolution is not None
-    page.method_actions.edit_proposals(
-        point.resolution, VoteQuestion(way=question_enums.VotingMethod.VERSIONS, proposals=("Ici", "Là"))
-    )
-
-
 def in_personal_data(step: Callable[[Any], object], make_route: Callable[[MainWindow], Any]) -> WindowAction:
     def opener(window: MainWindow) -> None:
         window.go_to(make_route(window))
@@ -559,7 +544,6 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "meetings, fact": [(FactDialog, a_fact)],
     "meetings, second": [(SecondMeetingDialog, a_second_call)],
     "meetings, sitting": [(NewResolutionEditor, lambda window: a_sitting(window).meeting_actions.begin_resolution())],
-    "meetings, versions": [(VotingMethodEditor, the_versions)],
     "home, personal data": [
         (
             open_data_request_dialog,

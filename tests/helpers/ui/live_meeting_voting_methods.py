@@ -4,25 +4,14 @@ from __future__ import annotations
 
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
-from secretariat.features.meetings.voting.rules.enums import VotingMethod
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_meeting import Held, open_sitting
 from tests.helpers.ui.simulated_user import SimulatedUser
 
-VERSIONS = VoteQuestion(way=VotingMethod.VERSIONS, proposals=("Trois collèges.", "Deux collèges.", "Un seul collège."))
-HOURS = VoteQuestion(
-    way=VotingMethod.MENTIONS, proposals=("7 h à 20 h, tous les jours", "7 h à 22 h, en semaine", "Avec un badge")
-)
 
-
-def sit(
-    held: Held, hands: SimulatedUser, question: VoteQuestion | None = None, size: tuple[int, int] = (1366, 720)
-) -> int:
+def sit(held: Held, hands: SimulatedUser, size: tuple[int, int] = (1366, 720)) -> int:
     """Seventeen sit before the first resolution; its id."""
     first = held.app.voting.resolutions(held.meeting)[0].id
-    if question is not None:
-        held.app.voting.set_question(first, question)
     held.page.resize(*size)
     open_sitting(held)
     held.page.activateWindow()

@@ -44,8 +44,6 @@ from secretariat.features.meetings.routes import (
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.meetings.voting.rules.enums import ElectionKind
-from secretariat.features.meetings.voting.rules.enums import VotingMethod as Voted
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.press.routes import PressRoute
 from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute
@@ -216,16 +214,12 @@ def live_meeting(window: MainWindow) -> Iterator[None]:
     app = get_app(window)
     coming = assembly(app)
     app.voting.create_resolutions_from_agenda(coming)
-    _first, versions, mentions, *_others = (row.id for row in app.voting.resolutions(coming))
-    app.voting.set_question(versions, VoteQuestion(way=Voted.VERSIONS, proposals=("Trois collèges.", "Deux collèges.")))
-    app.voting.set_question(mentions, VoteQuestion(way=Voted.MENTIONS, proposals=("Le jour", "Le soir", "Toujours")))
     window.go_to(LiveMeetingRoute(coming))
     yield
     page = window.current_page()
     assert isinstance(page, LiveMeetingPage)
-    for resolution in (versions, mentions):
-        page.choose_point(f"resolution:{resolution}")
-        yield
+    page.choose_point(f"resolution:{app.voting.resolutions(coming)[1].id}")
+    yield
     election = app.voting.elections(coming)[0].id
     for kind in (ElectionKind.APPROVAL, ElectionKind.TOGETHER):
         app.voting.set_election_kind(election, kind)

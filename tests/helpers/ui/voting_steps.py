@@ -21,7 +21,7 @@ def choose_voting_method(hands: SimulatedUser, number: int, texts: Sequence[str]
 
 
 def count_keys(hands: SimulatedUser, keys: str) -> None:
-    """Type counts such as « a9 b38 c5 sr » (versions) or « p53 c1 ar » (slate); the first key opens the vote."""
+    """Type counts such as « p53 c1 ar »; the first key opens the vote."""
     for count in keys.split():
         hands.type(count)
     hands.wait(1000)

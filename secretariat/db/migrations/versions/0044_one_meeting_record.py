@@ -1,8 +1,112 @@
 """Keep each fact of a meeting once, whether it was entered live or afterwards."""
 
+import json
+from collections import Counter
+from collections.abc import Iterator
+from typing import Any
+
+import sqlalchemy as sa
+from alembic import op
+
+from secretariat.core.i18n import _
+
 revision = "0044"
 down_revision = "0043"
 
 
 def upgrade() -> None:
-    pass
+    _convert_votes_between_texts()
+
+
+def _convert_votes_between_texts() -> None:
+    """Turn votes between versions and votes by majority judgment into text, and drop their columns."""
+    op.add_column("resolution", sa.Column("result_text", sa.Text(), nullable=False, server_default=""))
+    op.add_column("resolution", sa.Column("former_columns", sa.Text(), nullable=True))
+    query = sa.text(
+        "SELECT resolution.*, meeting.minutes_state FROM resolution JOIN meeting ON meeting.id = meeting_id"
+        " WHERE question IS NOT NULL OR settled <> ''"
+    )
+    for resolution in op.get_bind().execute(query).mappings().all():
+        _convert_vote_between_texts(resolution)
+    for column in ("question", "earlier", "settled"):
+        op.execute(f"ALTER TABLE resolution DROP COLUMN {column}")
+    op.execute("ALTER TABLE vote_count DROP COLUMN boxes")
+    op.execute(
+        "UPDATE journal_entry SET is_undoable = FALSE WHERE id IN"
+        " (SELECT entry_id FROM journal_change WHERE table_name IN ('resolution', 'vote_count'))"
+    )
+
+
+def _convert_vote_between_texts(resolution: sa.RowMapping) -> None:
+    connection = op.get_bind()
+    query = sa.text("SELECT * FROM vote_count WHERE resolution_id = :id")
+    counts = connection.execute(query, {"id": resolution["id"]}).mappings().all()
+    question = json.loads(resolution["question"] or "null")
+    earlier = json.loads(resolution["earlier"] or "null")
+    boxes = {count["id"]: json.loads(count["boxes"] or "null") for count in counts}
+    former = {"question": question, "earlier": earlier, "settled": resolution["settled"], "boxes": boxes}
+    values = {"former_columns": json.dumps(former)}
+    if question and question["way"] != "for_against":
+        texts = zip("ABCDEFGH", question["proposals"], strict=False)
+        lines = [_("{name}: {title}", name=letter, title=text) for letter, text in texts]
+        for number, round_ in enumerate(earlier or (), start=1):
+            lines += [_("Round {number}:", number=number), *_describe_former_round(question, round_["figures"])]
+        tally: Counter[str] = Counter()
+        for count in counts:
+            tally.update({name: votes for name, votes in count.items() if name.endswith("_count")})
+            tally.update(boxes[count["id"]])
+        is_begun = bool(earlier or tally.total())
+        is_signed = resolution["minutes_state"] in ("signed", "approved", "sealed")
+        is_awaited = resolution["state"] in ("pending", "open") and not is_signed
+        if resolution["figures"] or tally.total():
+            lines.append(_("Last round:") if earlier else _("Votes counted:"))
+            lines += _describe_former_round(question, json.loads(resolution["figures"] or "null") or {"tally": tally})
+        if is_awaited and not is_begun:
+            # It becomes an ordinary resolution, whose text the secretary can still settle.
+            values["text"] = "\n".join((resolution["text"], *lines)).strip()
+        else:
+            outcomes = {
+                "adopted": _("Resolution adopted") + ".",
+                "rejected": _("Resolution rejected") + ".",
+                "withdrawn": _("This resolution is withdrawn; it is not put to the vote."),
+            }
+            undecided = _("This vote was not completed.") if is_begun else _("This resolution is not put to the vote.")
+            lines.append(outcomes.get(resolution["state"], undecided))
+            if resolution["state"] in ("withdrawn", "not_put"):
+                lines.append(resolution["explanation"])
+            values["result_text"] = "\n".join(filter(None, lines))
+            if is_awaited:
+                values["state"] = "not_put"
+    assignments = ", ".join(f"{name} = :{name}" for name in values)
+    connection.execute(
+        sa.text(f"UPDATE resolution SET {assignments} WHERE id = :id"), {**values, "id": resolution["id"]}
+    )
+
+
+def _describe_former_round(question: dict[str, Any], figures: dict[str, Any]) -> Iterator[str]:
+    yield from (f"- {line}" for line in _describe_former_tally(question, figures["tally"]))
+    for college in figures.get("by_college", ()):
+        name = _("college {name}, weight {weight}", name=college["college"], weight=college["weight"])
+        yield from (f"- {line} ({name})" for line in _describe_former_tally(question, college["tally"]))
+    ranking = figures.get("ranking", {})
+    if figures.get("verdict") in ("casting_for", "casting_against"):
+        yield _("The chair’s casting vote breaks the tie.")
+    elif ranking.get("retained") and ranking["level"]:
+        yield _("A drawing of lots breaks the tie.")
+    if ranking.get("retained") and question["way"] == "mentions":
+        yield _("Proposal {letter} is selected by majority judgment.", letter=ranking["retained"])
+    elif ranking.get("retained"):
+        yield _("Version {letter} is selected.", letter=ranking["retained"])
+    yield figures.get("explanation", "")
+
+
+def _describe_former_tally(question: dict[str, Any], tally: dict[str, int]) -> Iterator[str]:
+    labels = {}
+    for letter in "ABCDEFGH":
+        labels[letter] = letter
+        labels |= {f"{letter}{rank}": f"{letter}, {grade}" for rank, grade in enumerate(question["mentions"], start=1)}
+    labels.update(for_count=_("For"), against_count=_("Against"), abstention_count=_("Abstention"))
+    labels.update(blank_count=_("Blank"), null_count=_("Null"))
+    for key, label in labels.items():
+        if tally.get(key):
+            yield _("{name}: {title}", name=label, title=tally[key])

@@ -342,11 +342,6 @@ def build_ballot_keys(poll: Poll, ticks: Iterable[str]) -> tuple[str, ...]:
         return (NULL if len(ticked) > 1 else ticked.pop(),)
     if poll.is_by_approval:
         return tuple(chosen)
-    if poll.is_majority_judgment and poll.stage is not None:
-        missing = [letter for letter in poll.subjects if ticked.isdisjoint(poll.get_grades(letter))]
-        if missing and poll.stage.question.missing_is_null:
-            return (NULL,)
-        return (*chosen, *(list(poll.get_grades(letter))[-1] for letter in missing))
     if poll.seats is not None:
         return tuple(chosen) if len(chosen) <= get_max_names_per_ballot(poll.seats.kind, poll.seats.seats) else (NULL,)
     return tuple(chosen) if len(ticked) == 1 else (NULL,)

@@ -296,8 +296,7 @@ def _are_votes(column: _Column, target: str, context: VoteImportContext, *, has_
     if compute_share(parse_vote_choice, cells) >= 1 / 2 or (words and words <= _CHOICE_KEYWORDS):
         return True
     for poll in [context.polls_by_key[key]] if key else context.open_polls if has_people else ():
-        tested_subject = subject or (next(iter(poll.subjects)) if poll.is_majority_judgment else "")
-        answers = [VoteAnswerParser({}).parse_cell(poll, tested_subject, cell) for cell in set(cells)]
+        answers = [VoteAnswerParser({}).parse_cell(poll, subject, cell) for cell in set(cells)]
         if answers.count(None) * 2 <= len(answers):
             return True
     is_few = len(set(cells)) <= 6 and all(len(cell) < 40 for cell in cells)

@@ -15,7 +15,7 @@ from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
 from secretariat.features.meetings.rules import Ballot, MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.meetings.voting.rules.election_winners import Contender, find_list_heads
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteChannel, VotingMethod
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteChannel
 from secretariat.features.meetings.voting.rules.imported_ballots import (
     ABSTENTION,
     AGAINST,
@@ -27,7 +27,6 @@ from secretariat.features.meetings.voting.rules.imported_ballots import (
     build_poll_key,
 )
 from secretariat.features.meetings.voting.rules.resolution_outcome import CountingRules
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage, build_grade_key
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.formats.header_detection import split_header_words
 
@@ -109,7 +108,7 @@ class ElectionRoundSetup:
 
 @dataclass(frozen=True, kw_only=True)
 class Poll:
-    """Describe one round of a resolution (with ``stage`` and ``scales``) or an election (with ``seats``).
+    """Describe a resolution (with ``scales``) or one round of an election (with ``seats``).
 
     ``number`` is the resolution's number. ``blocked_reason`` is set if it accepts no votes. ``is_running`` means that
     voting is in progress at the meeting. ``cast`` maps earlier voters to their channel, ``counted`` holds a
@@ -120,7 +119,6 @@ class Poll:
     title: str
     number: int | None = None
     round: int = 1
-    stage: VoteStage | None = None
     scales: CountingRules | None = None
     seats: ElectionRoundSetup | None = None
     is_secret: bool = False
@@ -152,11 +150,7 @@ class Poll:
 
     @property
     def is_for_or_against(self) -> bool:
-        return self.stage is not None and self.stage.voting_method is VotingMethod.FOR_AGAINST
-
-    @property
-    def is_majority_judgment(self) -> bool:
-        return self.stage is not None and self.stage.voting_method is VotingMethod.MENTIONS
+        return self.seats is None
 
     @property
     def is_by_approval(self) -> bool:
@@ -169,14 +163,12 @@ class Poll:
 
     @cached_property
     def subjects(self) -> dict[str, str]:
-        """Return the labels of the poll's options by key: for and against, proposal letters or candidate ids."""
+        """Return the labels of the poll's options by key: for and against, or candidate ids."""
         if self.seats is not None:
             if self.seats.kind is ElectionKind.LIST:
                 return {str(head.id): head.list_name for head in find_list_heads(self.seats.contenders)}
             return {str(contender.id): contender.name for contender in self.seats.contenders}
-        if self.is_for_or_against or self.stage is None:
-            return {key: _(CHOICES_BY_COUNT_KEY[key].label) for key in (FOR, AGAINST)}
-        return {letter: self.stage.question.get_proposal_text(letter) for letter in self.stage.letters}
+        return {key: _(CHOICES_BY_COUNT_KEY[key].label) for key in (FOR, AGAINST)}
 
     @cached_property
     def neutral_choices(self) -> dict[str, str]:
@@ -184,23 +176,18 @@ class Poll:
         keys = (BLANK, NULL) if self.seats is not None else (ABSTENTION, BLANK, NULL)
         return {key: _(CHOICES_BY_COUNT_KEY[key].label) for key in keys}
 
-    def get_grades(self, subject: str) -> dict[str, str]:
-        """Return the labels of the grades that a candidate or proposal can receive, by count key.
-
-        Empty unless the poll uses approval or majority judgment.
-        """
-        if self.is_by_approval:
-            return {subject: _("Yes"), f"-{subject}": _("No")}
-        mentions = self.stage.question.mentions if self.stage is not None and self.is_majority_judgment else ()
-        return {build_grade_key(subject, rank): label for rank, label in enumerate(mentions)}
+    def get_yes_no_labels(self, subject: str) -> dict[str, str]:
+        """Return the labels of a candidate's yes and no by count key; empty unless the poll is by approval."""
+        return {subject: _("Yes"), f"-{subject}": _("No")} if self.is_by_approval else {}
 
     @cached_property
     def count_labels(self) -> dict[str, str]:
         """Return the label of every answer counted in the poll, by count key."""
         labels: dict[str, str] = {}
         for subject, name in self.subjects.items():
-            short = subject if self.stage is not None and not self.is_for_or_against else name
-            labels |= {key: f"{short} · {label}" for key, label in self.get_grades(subject).items()} or {subject: short}
+            labels |= {key: f"{name} · {label}" for key, label in self.get_yes_no_labels(subject).items()} or {
+                subject: name
+            }
         return labels | self.neutral_choices
 
 

@@ -281,8 +281,6 @@ def _add_tie_prompts(preview: VoteImportPreview, context: VoteImportContext) -> 
             options = {"lot": _("Draw lots")} if outcome.tie else {}
         elif outcome is None or not outcome.awaits_casting:
             continue
-        elif outcome.ranking is not None:
-            options = {letter: f"{letter}. {poll.subjects[letter]}" for letter in outcome.ranking.level}
         else:
             chair_id = context.live_meeting.chair_id
             is_chair_choice_unknown = chair_id in box.voters and chair_id not in box.choices

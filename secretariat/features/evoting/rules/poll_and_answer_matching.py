@@ -100,7 +100,6 @@ _STOP_WORDS = frozenset(
     ("resolution", "question", "vote", "pour", "avec", "dans", "approbation", "approuvez", "vous", "adoption", "voulez")
 )
 _BRACKETED_SUFFIX = re.compile(r"(.*?)\s*\[(.*)\]|(.*?)\s*\((.*)\)")
-_LETTER = re.compile(r"(?:(?:version|proposition|proposal|option) )?([a-h])")
 _CODE = re.compile(r"(?:A[O0]?|SQ)?0*([0-9]{1,2})")
 NO_ANSWER_KEY = "-"
 """The meaning of a value that is not an answer."""
@@ -153,7 +152,7 @@ def is_answer_code(cell: str) -> bool:
 
 
 def match_poll_option(poll: Poll, text: str) -> str | None:
-    """Return the key of the only candidate, proposal or choice that a text names, else None."""
+    """Return the key of the only candidate or choice that a text names, else None."""
     normalized = normalize_phrase(text)
     exact_keys = [key for key, name in poll.subjects.items() if normalize_phrase(name) == normalized]
     if len(exact_keys) == 1:
@@ -161,11 +160,8 @@ def match_poll_option(poll: Poll, text: str) -> str | None:
     if choice := parse_vote_choice(text):
         choice = BLANK if choice == ABSTENTION and poll.seats is not None else choice
         return choice if choice in poll.subjects or choice in poll.neutral_choices else None
-    if poll.is_for_or_against or not normalized:
+    if poll.seats is None or not normalized:
         return None
-    if poll.seats is None:
-        letter = _LETTER.fullmatch(normalize_phrase(re.split(r"[.:)–—]| - ", text)[0]))
-        return letter[1].upper() if letter and letter[1].upper() in poll.subjects else None
     text_words = set(normalized.split())
     names = {key: set(normalize_phrase(name).split()) for key, name in poll.subjects.items()}
     firms = {key: set(normalize_phrase(poll.seats.organisations.get(int(key), "")).split()) for key in names}
@@ -283,12 +279,12 @@ class VoteAnswerParser:
         return None if meaning is None else meaning == FOR
 
     def _parse_uncached(self, poll: Poll, subject: str, cell: str, label: str) -> tuple[str, ...] | None:
-        if subject and (grades := poll.get_grades(subject) if subject in poll.subjects else {}):
-            return self._parse_grade(poll, grades, cell, label)
+        if subject and (yes_no := poll.get_yes_no_labels(subject) if subject in poll.subjects else {}):
+            return self._parse_approval(poll, yes_no, cell, label)
         if subject:
             ticked = self.parse_yes_no(cell)
             return None if ticked is None else (subject,) * ticked
-        options = poll.neutral_choices if poll.is_majority_judgment else poll.subjects | poll.neutral_choices
+        options = poll.subjects | poll.neutral_choices
         is_several = poll.seats is not None and match_poll_option(poll, cell) is None
         keys = []
         for piece in filter(None, map(str.strip, re.split(r"[;,|\n]", cell))) if is_several else (cell,):
@@ -300,18 +296,13 @@ class VoteAnswerParser:
             )
         return None if None in keys else tuple(dict.fromkeys(key for key in keys if key and key != NO_ANSWER_KEY))
 
-    def _parse_grade(self, poll: Poll, grades: Mapping[str, str], cell: str, label: str) -> tuple[str, ...] | None:
-        keys = list(grades)
-        rank = next(
-            (index for index, word in enumerate(grades.values()) if normalize_phrase(word) == normalize_phrase(cell)),
-            None,
-        )
-        if rank is None and poll.is_by_approval:
-            if parse_vote_choice(cell) in (ABSTENTION, BLANK):
-                return (BLANK,)
-            rank = {True: 0, False: 1, None: None}[parse_tick(cell)]
+    def _parse_approval(self, poll: Poll, yes_no: Mapping[str, str], cell: str, label: str) -> tuple[str, ...] | None:
+        keys = list(yes_no)
+        if parse_vote_choice(cell) in (ABSTENTION, BLANK):
+            return (BLANK,)
+        rank = {True: 0, False: 1, None: None}[parse_tick(cell)]
         if rank is None:
-            ranks = {str(index): word for index, word in enumerate(grades.values())}
+            ranks = {str(index): word for index, word in enumerate(yes_no.values())}
             meaning = self._look_up_or_prompt(f"{poll.key}:", cell, label or cell, ranks)
             if meaning is None or meaning == NO_ANSWER_KEY:
                 return None if meaning is None else ()

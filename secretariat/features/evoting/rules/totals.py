@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
@@ -38,7 +38,9 @@ from secretariat.features.meetings.voting.rules.imported_ballots import (
     CHOICES_BY_COUNT_KEY,
     build_round_count,
 )
-from secretariat.features.meetings.voting.rules.resolution_outcome import decide_stage, find_missing_grades
+from secretariat.features.meetings.voting.rules.resolution_outcome import (
+    decide_resolution,
+)
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_types import VoteFile, VoteFileQuestion
@@ -83,7 +85,6 @@ class BallotBox:
                 is_first_absolute=seats.is_first_absolute,
                 tie_break=seats.tie_break,
             )
-        assert poll.stage is not None
         assert poll.scales is not None
         college_counts = (*self.counts.items(), *([(college, extra_votes)] if extra_votes else ()))
         counted = (
@@ -92,7 +93,7 @@ class BallotBox:
         )
         bases = replace(poll.scales.bases, present=sum(count.tally.total for count in counted), represented=0)
         try:
-            return decide_stage(poll.stage, counted, replace(poll.scales, bases=bases))
+            return decide_resolution(counted, replace(poll.scales, bases=bases))
         except UserError:
             return None
 
@@ -149,21 +150,23 @@ def add_voter_to_box(
 
 def _iter_extreme_ballots(poll: Poll) -> Iterator[tuple[str, ...]]:
     for subject in poll.subjects:
-        best = next(iter(poll.get_grades(subject)), subject)
+        best = next(iter(poll.get_yes_no_labels(subject)), subject)
         yield (
             best,
-            *(list(grades)[-1] for other in poll.subjects if other != subject and (grades := poll.get_grades(other))),
+            *(
+                list(yes_no)[-1]
+                for other in poll.subjects
+                if other != subject and (yes_no := poll.get_yes_no_labels(other))
+            ),
         )
     if poll.seats is not None:
-        yield tuple(list(grades)[-1] for other in poll.subjects if (grades := poll.get_grades(other)))
+        yield tuple(list(yes_no)[-1] for other in poll.subjects if (yes_no := poll.get_yes_no_labels(other)))
 
 
 def _get_outcome_key(outcome: VoteDecision | RoundOutcome | None) -> object:
     if isinstance(outcome, RoundOutcome):
         return set(outcome.elected), outcome.tie
-    if outcome is None or outcome.ranking is None:
-        return outcome and (outcome.is_adopted, outcome.awaits_casting)
-    return outcome.ranking.retained, outcome.ranking.staying
+    return outcome and (outcome.is_adopted, outcome.awaits_casting)
 
 
 _TOPIC_HEADERS = split_header_words("résolution, question, motion, scrutin, sujet, titre")
@@ -207,7 +210,7 @@ def _is_count(cell: str) -> bool:
 
 
 def parse_result_totals(
-    results: Sequence[Sequence[Any]], questions: Sequence[VoteFileQuestion]
+    results: Sequence[Sequence[int]], questions: Sequence[VoteFileQuestion]
 ) -> list[AnswerTotal] | None:
     """Parse the totals of a Belenios or Helios result; None if they do not match the questions."""
     if questions and len(questions) != len(results):
@@ -216,9 +219,7 @@ def parse_result_totals(
     for number, result in enumerate(results, start=1):
         question = questions[number - 1] if questions else None
         topic = question.text if question else _("Question {number}", number=number)
-        if result and isinstance(result[0], list):
-            totals += _count_graded_ballots(topic, result, question)
-        elif question is None:
+        if question is None:
             for index, votes in enumerate(result, start=1):
                 shown = _("{question}, answer {rank} ({votes})", question=topic, rank=index, votes=votes)
                 totals.append(AnswerTotal(topic, str(index), votes, shown))
@@ -228,22 +229,6 @@ def parse_result_totals(
                 return None
             totals += [AnswerTotal(topic, answer, votes) for answer, votes in zip(answers, result, strict=True)]
     return totals
-
-
-def _count_graded_ballots(
-    topic: str, ballots: Sequence[Sequence[int]], question: VoteFileQuestion | None
-) -> Iterator[AnswerTotal]:
-    """Count graded ballots as Belenios does: all zeros is blank, a missing or unknown grade is null."""
-    names = question.answers if question else [chr(ord("A") + index) for index in range(len(ballots[0]))]
-    grades = question.grades if question else ()
-    counts: Counter[tuple[str, str]] = Counter()
-    for ballot in ballots:
-        if len(ballot) == len(names) and all(0 < grade <= (len(grades) or grade) for grade in ballot):
-            for name, grade in zip(names, ballot, strict=True):
-                counts[f"{topic} [{name}]", grades[grade - 1] if grades else str(grade)] += 1
-        else:
-            counts[topic, "null" if any(ballot) else "blank"] += 1
-    return (AnswerTotal(*key, votes) for key, votes in sorted(counts.items()))
 
 
 def map_totals_to_polls(
@@ -266,10 +251,10 @@ def map_totals_to_polls(
 
 def compute_remaining_votes(poll: Poll, counts: Mapping[str, int], key: str, votes: int) -> int:
     """Compute the count of answer ``key`` if it receives all ``votes`` not given to other answers."""
-    subject = next((option for option in poll.subjects if key in poll.get_grades(option)), None)
-    if subject is None and poll.stage is not None:
-        return max(0, votes - VoteTally.from_json({**counts, key: 0}).total)
-    rivals = {*(poll.count_labels if subject is None else poll.get_grades(subject)), *poll.neutral_choices} - {key}
+    subject = next((option for option in poll.subjects if key in poll.get_yes_no_labels(option)), None)
+    rivals = {*(poll.count_labels if subject is None else poll.get_yes_no_labels(subject)), *poll.neutral_choices} - {
+        key
+    }
     return max(0, votes - sum(counts.get(rival, 0) for rival in rivals))
 
 
@@ -283,11 +268,10 @@ def find_totals_mismatch(
         except UserError as error:
             return error.message, error.values
         return None
-    assert poll.stage is not None
     tally = VoteTally.from_json(counts)
     if tally.total > votes or (tally.total < votes and not is_at_most):
         return N_("The totals add up to {total} votes, but the voters have {votes}."), {
             "total": tally.total,
             "votes": votes,
         }
-    return find_missing_grades(poll.stage, (GroupTally(tally=tally),))
+    return None

@@ -130,12 +130,9 @@ def format_poll_questions(polls: Sequence[Poll]) -> str:
     blocks = []
     for poll in polls:
         title = poll.full_name
-        names = {
-            key: f"{key}. {name}" if poll.stage is not None and not poll.is_for_or_against else name
-            for key, name in poll.subjects.items()
-        }
-        if poll.is_majority_judgment or poll.is_by_approval:
-            blocks += [[f"{title} [{name}]", *poll.get_grades(key).values()] for key, name in names.items()]
+        names = poll.subjects
+        if poll.is_by_approval:
+            blocks += [[f"{title} [{name}]", *poll.get_yes_no_labels(key).values()] for key, name in names.items()]
         elif poll.seats is None:
             blocks.append([title, *names.values(), poll.neutral_choices[ABSTENTION]])
         else:

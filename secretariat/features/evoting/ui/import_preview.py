@@ -33,12 +33,8 @@ from secretariat.features.meetings.voting.rules.election_winners import RoundOut
 from secretariat.features.meetings.voting.rules.enums import VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.imported_ballots import AGAINST, FOR, VoteImportSummary
-from secretariat.features.meetings.voting.rules.majority_judgment import rank_by_majority_judgment
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteDecision
 from secretariat.features.meetings.voting.text import (
-    format_majority_grade,
-    format_outcome_title,
-    format_proposal_counts,
     format_turnout,
     format_vote_import_summary,
 )
@@ -246,15 +242,12 @@ class ResultCard(CardPanel):
         self.turnout.setText(format_turnout(preview.voter_count, preview.votes) if preview.voter_count else "")
         clear_layout(self._polls)
         boxes = [box for box in preview.boxes if box.total_counts]
-        is_belenios = any(file is not None and file.tool == "Belenios" for file in (preview.table, preview.result))
         is_quorate = preview.quorum is None or preview.quorum.is_reached
         for index, box in enumerate(filter(may_show_result, boxes)):
             if index:
                 self._polls.addWidget(divider_line())
             is_held_back = box.poll in preview.uncertain_polls
-            self._polls.addWidget(
-                _build_poll_result(box, is_held_back=is_held_back, of_belenios=is_belenios, is_quorate=is_quorate)
-            )
+            self._polls.addWidget(_build_poll_result(box, is_held_back=is_held_back, is_quorate=is_quorate))
         hidden = [box.poll.name for box in boxes if not may_show_result(box)]
         if hidden or not boxes:
             message = (
@@ -269,7 +262,7 @@ class ResultCard(CardPanel):
         show_added_widgets(self._polls)
 
 
-def _build_poll_result(box: BallotBox, *, is_held_back: bool, of_belenios: bool, is_quorate: bool) -> QWidget:
+def _build_poll_result(box: BallotBox, *, is_held_back: bool, is_quorate: bool) -> QWidget:
     awaits_room, box = not box.is_final, replace(box, is_final=box.is_final and is_quorate)
     pill, outcome = Pill(small=True), box.compute_outcome()
     parts: list[LayoutItem] = []
@@ -278,7 +271,7 @@ def _build_poll_result(box: BallotBox, *, is_held_back: bool, of_belenios: bool,
     elif isinstance(outcome, RoundOutcome):
         parts += _build_election_result(box, outcome)
     else:
-        parts += _build_resolution_result(box, outcome, of_belenios=of_belenios)
+        parts += _build_resolution_result(box, outcome)
         if box.is_final and box.poll.is_for_or_against and not outcome.awaits_casting:
             pill.set_state(*((_("Adopted"), "ok", "done") if outcome.is_adopted else (_("Rejected"), "bad", "none")))
     if not awaits_room and not is_quorate:
@@ -288,22 +281,8 @@ def _build_poll_result(box: BallotBox, *, is_held_back: bool, of_belenios: bool,
     return wrap_layout(column(row(build_poll_title_label(box.poll), pill), *parts, spacing=4))
 
 
-def _build_resolution_result(box: BallotBox, outcome: VoteDecision, *, of_belenios: bool) -> list[LayoutItem]:
-    stage = box.poll.stage
-    assert stage is not None
+def _build_resolution_result(box: BallotBox, outcome: VoteDecision) -> list[LayoutItem]:
     tally = sum((count.tally for count in box.before), VoteTally.from_json(box.total_counts))
-    if outcome.ranking is not None:
-        ranking = outcome.ranking
-        texts = [format_outcome_title(stage, outcome)] * box.is_final + [format_proposal_counts(stage, tally)]
-        if box.poll.is_majority_judgment:
-            texts += [
-                _("{name}: {title}", name=letter, title=format_majority_grade(stage, ranking, letter))
-                for letter in ranking.order
-            ]
-        if box.poll.is_majority_judgment and of_belenios:
-            order = ", ".join(rank_by_majority_judgment(ranking.profiles, takes_higher=True))
-            texts.append(_("Belenios calculates the majority grade differently. Its ranking is: {order}.", order=order))
-        return [label(text, "small" if index else "medium", wrap=True) for index, text in enumerate(texts)]
     counts = format_tally(tally)
     parts = [
         BarPart(value=tally.for_count, token="ok_fill"),

@@ -122,7 +122,7 @@ class VoteTotalsCard(CardPanel):
         poll, grid = box.poll, QGridLayout()
         set_layout_spacing(grid, spacing=2)
         grid.setHorizontalSpacing(8)
-        column_count = 3 if poll.stage is not None and not poll.is_majority_judgment else 2
+        column_count = 3 if poll.is_for_or_against else 2
         for index, key in enumerate(keys):
             field = self.fields[poll.key, college, key] = _Field(
                 ", ".join(filter(None, (poll.name, college, poll.count_labels[key])))

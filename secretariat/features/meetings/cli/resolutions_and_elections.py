@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from typing import Any
 
 from secretariat.cli.command_context import CommandContext, add_command, check_document_path
@@ -16,9 +16,7 @@ from secretariat.features.meetings.offices.commands import SaveOfficeElection
 from secretariat.features.meetings.offices.text import format_office_election
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, VotingMethod
-from secretariat.features.meetings.voting.rules.resolution_question_types import MIN_PROPOSALS
-from secretariat.features.meetings.voting.text import format_short_outcome, format_voting_method
+from secretariat.features.meetings.voting.rules.enums import ElectionKind
 
 _OFFICES = tuple(office for office in MandateFunction if office is not MandateFunction.LEADER)
 
@@ -27,27 +25,7 @@ def add_commands(commands: Any) -> None:
     """Register the ``resolutions``, ``elections`` and ``offices`` subcommands."""
     again_help = _("clear the votes already counted")
     actions = _add_meeting_group(commands, "resolutions", _("manage the resolutions of a meeting"))
-    add_command(
-        actions, "list", list_resolutions, _("list the voting method and result of each resolution"), has_json=True
-    )
-    resolution_parser = add_command(actions, "way", set_resolution_method, _("choose the voting method"))
-    resolution_parser.add_argument("number", type=int, metavar="N")
-    resolution_parser.add_argument(
-        "way", choices=[method.value for method in (VotingMethod.FOR_AGAINST, *MIN_PROPOSALS)]
-    )
-    resolution_parser.add_argument(
-        "--text", action="append", help=_("text of a version or proposal (repeat the option)")
-    )
-    resolution_parser.add_argument(
-        "--mention", action="append", help=_("grade (repeat five times, from best to worst)")
-    )
-    resolution_parser.add_argument(
-        "--missing-is-null", action="store_true", help=_("a missing grade makes the ballot spoilt")
-    )
-    resolution_parser.add_argument(
-        "--final-vote", action="store_true", help=_("also hold a for-or-against vote on the selected version")
-    )
-    resolution_parser.add_argument("--again", action="store_true", help=again_help)
+    add_command(actions, "list", list_resolutions, _("list the result of each resolution"), has_json=True)
     ballots_parser = add_command(actions, "ballots", print_resolution_ballots, _("print the ballots"))
     ballots_parser.add_argument("--resolutions", default=(), type=parse_resolution_numbers, metavar="1,3")
     ballots_parser.add_argument("target", metavar="TARGET.pdf")
@@ -143,57 +121,22 @@ def _get_by_number(rows: dict[int, Any], number: int) -> Any:
 
 
 def list_resolutions(context: CommandContext, arguments: Any) -> None:
-    """Print a meeting's resolutions with their voting method and result."""
+    """Print a meeting's resolutions with their result."""
     rows = _load_resolutions(context, arguments).values()
     if arguments.json:
         echo_json([_serialize_resolution(row) for row in rows])
         return
-    echo_table(
-        (_("Number"), _("Title"), _("Voting method"), _("Result")),
-        [
-            (
-                row.number,
-                row.title,
-                format_voting_method(row.stage),
-                format_short_outcome(row.stage, row.figures) if row.figures else _(row.state.label),
-            )
-            for row in rows
-        ],
-    )
+    echo_table((_("Number"), _("Title"), _("Result")), [(row.number, row.title, _(row.state.label)) for row in rows])
 
 
 def _serialize_resolution(row: ResolutionRow) -> dict[str, Any]:
-    question, rounds = row.question, (*row.earlier, *filter(None, [row.figures]))
-    retained = [
-        vote_round.ranking.retained
-        for vote_round in rounds
-        if vote_round.ranking is not None and vote_round.ranking.retained
-    ]
     return {
         "number": row.number,
         "title": row.title,
         "state": row.state,
-        "way": question.way,
-        "proposals": {letter: question.get_proposal_text(letter) for letter in question.letters},
-        "mentions": question.mentions if question.way is VotingMethod.MENTIONS else (),
-        "rounds": [vote_round.tally.to_json() for vote_round in rounds],
-        "retained": retained[-1] if retained else None,
+        "rounds": [row.figures.tally.to_json()] if row.figures else [],
+        "result_text": row.result_text,
     }
-
-
-def set_resolution_method(context: CommandContext, arguments: Any) -> None:
-    """Change a resolution's voting method. Proposals and grades that are not given are kept."""
-    row = _get_by_number(_load_resolutions(context, arguments), arguments.number)
-    question = replace(
-        row.question,
-        way=VotingMethod(arguments.way),
-        proposals=tuple(arguments.text or row.question.proposals),
-        mentions=tuple(arguments.mention or row.question.mentions),
-        missing_is_null=arguments.missing_is_null,
-        has_final_vote=arguments.final_vote,
-    )
-    context.app.voting.set_question(row.id, question, starts_again=arguments.again)
-    echo(_("Voting method of resolution {number} changed", number=row.number))
 
 
 def print_resolution_ballots(context: CommandContext, arguments: Any) -> None:

@@ -71,7 +71,7 @@ class CorrectVote:
     """Correct the vote on ``resolution_id``, or add a forgotten for-or-against vote to an agenda item.
 
     ``counts`` covers only the votes cast at the meeting; advance votes are kept. ``casting`` is the chair's choice in a
-    tie, and ``settled`` the proposal chosen among tied ones.
+    tie.
 
     A result typed up afterwards has ``stated``. It needs no counts if it is unanimous or has an ``outcome``, and ``at``
     then only orders it.
@@ -85,7 +85,6 @@ class CorrectVote:
     title: str = ""
     text: str = ""
     casting: BallotChoice | None = None
-    settled: str = ""
     stated: StatedResult | None = None
     outcome: ResolutionState | None = None
     spot: MinutesPosition | None = None
@@ -161,15 +160,6 @@ class WriteTopic:
     def __post_init__(self) -> None:
         if not self.title.strip():
             raise ValidationError({"title": UserError(N_("Give the item a title."))})
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class CorrectEarlierRound:
-    """Correct the counts, advance votes included, of an earlier round between versions (from 1)."""
-
-    resolution_id: int
-    number: int
-    counts: tuple[GroupTally, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

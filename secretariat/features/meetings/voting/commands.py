@@ -15,7 +15,6 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 
 
@@ -24,8 +23,7 @@ class SaveResolution:
     """Add a resolution, or update the one with ``resolution_id``. ``text`` is Markdown.
 
     Without ``rule`` or ``method``, a new resolution follows the meeting's statutes and an existing one keeps its own.
-    Without ``question``, a new one is voted for or against. ``explanation`` justifies voting on a resolution that was
-    not on the agenda sent (AG-10).
+    ``explanation`` justifies voting on a resolution that was not on the agenda sent (AG-10).
     """
 
     meeting_id: int
@@ -35,7 +33,6 @@ class SaveResolution:
     part: AssemblyPart = AssemblyPart.ORDINARY
     method: VoteProcedure | None = None
     rule: MajorityRule | None = None
-    question: VoteQuestion | None = None
     explanation: str = ""
     resolution_id: int | None = None
     version: int | None = None
@@ -51,8 +48,6 @@ class SaveResolution:
             elif fraction == 1 and self.rule.is_strict:
                 check.add_error("rule", N_("A majority cannot exceed all the votes. For unanimity, choose “at least”."))
         check.finish()
-        if self.question is not None:
-            object.__setattr__(self, "question", self.question.validate())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -25,10 +25,8 @@ from secretariat.features.meetings.voting.rules.for_against_majority import Vote
 class Resolution(Record):
     """Store a text put to the vote, its majority rule and, in ``figures``, its proclaimed result.
 
-    ``fraction`` is exact (« 2/3 »). ``number`` continues across both parts of a mixed assembly (AG-33). ``question`` is
-    a serialised ``VoteQuestion``, None for a for-or-against vote. ``earlier`` lists the previous rounds, each with its
-    ``figures`` and ``advance`` voters. ``settled`` is the letter chosen in a tie. With ``election_id``, the resolution
-    elects all candidates of that election.
+    ``fraction`` is exact (« 2/3 »). ``number`` continues across both parts of a mixed assembly (AG-33). With
+    ``election_id``, the resolution elects all candidates of that election.
     """
 
     __tablename__ = "resolution"
@@ -52,9 +50,10 @@ class Resolution(Record):
     closed_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
     figures: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     explanation: Mapped[str] = mapped_column(Text, default="")
-    question: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
-    earlier: Mapped[list[dict[str, Any]] | None] = mapped_column(Json, default=None)
-    settled: Mapped[str] = mapped_column(default="")
+    # Version 1.0 could vote between several texts. The account of such a vote replaces its counts, and the columns
+    # that held it are kept only because seals cover them.
+    result_text: Mapped[str] = mapped_column(Text, default="")
+    former_columns: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     election_id: Mapped[int | None] = mapped_column(ForeignKey("election.id"), default=None, index=True)
     # The text before amendment at the meeting.
     presented_text: Mapped[str] = mapped_column(Text, default="")
@@ -77,13 +76,11 @@ class VoteCount(Record):
     abstention_count: Mapped[int] = mapped_column(default=0)
     blank_count: Mapped[int] = mapped_column(default=0)
     null_count: Mapped[int] = mapped_column(default=0)
-    boxes: Mapped[dict[str, int] | None] = mapped_column(Json, default=None)
 
     def set_tally(self, tally: VoteTally) -> None:
         """Overwrite the stored counts with a tally."""
         for choice in BallotChoice:
             setattr(self, f"{choice.value}_count", tally.get_votes(choice))
-        self.boxes = dict(tally.boxes) or None
 
 
 class NamedVote(Record):

@@ -22,7 +22,6 @@ from secretariat.features.meetings.voting.rules.enums import (
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally
 from secretariat.features.meetings.voting.rules.resolution_outcome import CountingRules
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion, VoteStage
 from secretariat.features.meetings.voting.rules.result_snapshots import (
     ChannelTurnout,
     GroupTally,
@@ -46,8 +45,8 @@ class ResolutionRow:
     """Hold a resolution with its rule; ``figures`` is None until the result is proclaimed.
 
     ``is_late`` means that it was not on the agenda sent (AG-10). ``explanation`` gives the reason for voting on it
-    anyway, or for withdrawing or skipping it. ``stage`` is the current or last round, after the ``earlier`` ones.
-    ``settled`` is the letter chosen in a tie. With ``election_id`` it elects a whole slate.
+    anyway, or for withdrawing or skipping it. ``result_text`` replaces ``figures``: see ``Resolution``.
+    With ``election_id`` it elects a whole slate.
     """
 
     id: int
@@ -67,14 +66,8 @@ class ResolutionRow:
     figures: VoteFigures | None
     explanation: str
     recused: tuple[RecusalRow, ...]
-    stage: VoteStage
-    earlier: tuple[VoteFigures, ...]
-    settled: str
+    result_text: str
     election_id: int | None
-
-    @property
-    def question(self) -> VoteQuestion:
-        return self.stage.question
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -15,8 +15,7 @@ from secretariat.features.meetings.ui.live_meeting.attendance_and_results_text i
 from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import find_incomplete_names
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, VotingMethod
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.meetings.voting.service.base_and_state_checks import InvalidVoteTimeError, VoteStateError
 from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
 from tests.helpers.ui.live_meeting_election import count, plain
@@ -102,21 +101,6 @@ def test_the_door_says_on_which_points_somebody_has_voted(held: Held) -> None:  
         == f"a voté à l’avance pour le point {votes[0].number} seulement"
     )
     assert format_arrival_advance_warning(live, 2, votes) == "a déjà voté à l’avance"
-
-
-def test_a_second_round_begins_at_its_first_version(held: Held) -> None:  # noqa: F811
-    open_sitting(held)
-    first, vote = held.app.voting.resolutions(held.meeting)[0], held.page.vote
-    held.app.voting.set_question(first.id, VoteQuestion(way=VotingMethod.VERSIONS, proposals=("Un", "Deux", "Trois")))
-    held.app.voting.open_vote(first.id)
-    held.settle()
-    vote.take_focus()
-    for keys in ("a7", "b6", "c4"):
-        held.type(keys)
-    vote.act()
-    held.settle()
-    assert "C" not in vote.boxes or vote.boxes["C"].isHidden()
-    assert held.page.focusWidget() is vote.boxes["A"]
 
 
 def test_an_officer_without_a_capital_is_pointed_at() -> None:

@@ -21,8 +21,8 @@ from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.service.election_rounds import LotRequiredError
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.live_meeting import Held, check_in_people, held, notice_texts  # noqa: F401  (fixtures)
-from tests.helpers.ui.live_meeting_election import answer, plain
-from tests.helpers.ui.live_meeting_voting_methods import HOURS, VERSIONS, app_theme, elect, sit
+from tests.helpers.ui.live_meeting_election import answer
+from tests.helpers.ui.live_meeting_voting_methods import HOURS, app_theme, elect, sit
 from tests.helpers.ui.signing_steps import dialog
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.voting_steps import choose_voting_method, count_boxes, read_result_strip
@@ -150,15 +150,6 @@ def test_enter_proclaims_from_any_box_once_all_mentions_are_counted(held: Held, 
     count_boxes(hands, 16)
     hands.press("Return")
     assert held.states()[0] is ResolutionState.ADOPTED
-
-
-def test_on_a_small_window_the_versions_are_read_above_their_boxes(held: Held, hands: SimulatedUser) -> None:
-    sit(held, hands, VERSIONS, SMALL)
-    card = held.page.vote.card
-    assert card.expand_button.text() == "Voir les versions du texte"
-    hands.click(card.expand_button)
-    assert "C : Un seul collège." in plain(card.text.text())
-    assert is_visible(card.text)
 
 
 def test_the_last_point_leads_to_the_closing_after_a_question(held: Held, hands: SimulatedUser) -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
 
 import pytest
 from PySide6.QtTest import QTest
@@ -21,9 +20,7 @@ from secretariat.features.meetings.voting.models import VoteCount
 from secretariat.features.meetings.voting.rules.enums import (
     BallotChoice,
     ElectionKind,
-    ResolutionState,
     VoteChannel,
-    VoteProcedure,
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from tests.helpers.services.voting_sample import set_rule
@@ -66,112 +63,6 @@ def test_m_and_a_digit_choose_the_way_and_counted_votes_are_asked_about(held: He
     assert [title for title, _text in asked] == ["Recommencer ce vote ?"]
     count_keys(hands, "pr")
     assert held.app.voting.vote_detail(first).tally == VoteTally(for_count=17)
-
-
-@SIZES
-def test_versions_go_to_a_second_round_and_to_a_final_vote(
-    held: Held, hands: SimulatedUser, size: tuple[int, int]
-) -> None:
-    first, page = sit(held, hands, VERSIONS, size), held.page
-    page.vote.versions.final.click()
-    hands.wait()
-    count_keys(hands, "a5 b7 c3 sr")
-    assert read_result_strip(page) == (
-        "Aucun texte n’obtient 8 voix",
-        "5 pour A, 7 pour B et 3 pour C ; 2 abstentions.",
-        "Second tour : textes B et A",
-    )
-    app_theme(held)
-    hands.press_twice("Return")
-    assert list(page.vote.boxes)[:3] == ["A", "B", BallotChoice.ABSTENTION]
-    count_keys(hands, "6 br")
-    assert read_result_strip(page)[::2] == ("Version B retenue", "Passer au vote final")
-    hands.press("Return")
-    hands.wait()
-    assert page.vote.card.text.text() == "Deux collèges."
-    count_keys(hands, "p15 cr")
-    hands.press("Return")
-    hands.wait()
-    row = held.app.voting.resolutions(held.meeting)[0]
-    assert (row.id, row.state, len(row.earlier)) == (first, ResolutionState.ADOPTED, 2)
-
-
-def test_many_versions_are_lines_and_a_secret_count_shows_no_partial_result(held: Held, hands: SimulatedUser) -> None:
-    first = sit(held, hands, replace(VERSIONS, proposals=tuple("abcde")))
-    held.app.voting.set_method(first, VoteProcedure.SECRET)
-    screen, vote = show_room_screen(held, hands), held.page.vote
-    count_keys(hands, "e10 d2")
-    assert len({box.y() for box in vote.boxes.values()}) == 7
-    assert plain(vote.counts.counted.text()) == plain(screen.progress.text()) == "12 bulletins déposés sur 17 attendus"
-    assert (vote.boxes["E"].detail.text(), {line[2] for line in screen.lines}) == ("", {""})
-    app_theme(held)
-    count_keys(hands, "sr")
-    hands.press("Return")
-    hands.wait()
-    assert plain(screen.progress.text()).endswith(": version E retenue")
-    held.page.choose_point(f"resolution:{first}")
-    hands.wait()
-    assert (screen.state.text(), screen.lines[4]) == ("Version E retenue", ("E", "e", "10", True))
-    screen.close()
-
-
-@SIZES
-def test_mentions_are_typed_line_by_line_and_explained(held: Held, hands: SimulatedUser, size: tuple[int, int]) -> None:
-    sit(held, hands, HOURS, size)
-    page = held.page
-    hands.type("a")
-    count_boxes(hands, 5, 6, 3, 2, "r", 4, 5, 4, 2, "r", 1, 2, 3, 5, 4)
-    assert (read_result_strip(page)[0], page.vote.proclaim.isEnabled()) == (
-        "Il reste 2 voix à saisir pour la proposition C.",
-        False,
-    )
-    hands.type("r")
-    assert read_result_strip(page)[:2] == (
-        "Proposition A retenue",
-        "Cette proposition obtient la mention « Bien », devant B et C.",
-    )
-    panel = page.vote.mentions
-    assert [line.mention.text for line in panel.lines.values()] == ["Bien", "Bien", "Insuffisant"]
-    assert plain(panel.step_labels[1].text()).endswith("Voix en dessous de « Bien » : 6 pour A, 8 pour B.")
-    app_theme(held)
-    hands.type("b")
-    count_boxes(hands, 5, 6, 3, 2, 1)
-    assert (read_result_strip(page)[0], page.vote.proclaim.isEnabled()) == (
-        "Les propositions A et B sont à égalité parfaite",
-        False,
-    )
-    page.vote.settle.click()
-    hands.wait()
-    assert read_result_strip(page)[0].endswith("retenue")
-    page.vote.act()
-    hands.wait()
-    assert held.states()[0] is ResolutionState.ADOPTED
-
-
-def test_mentions_are_typed_for_each_college(assembly: Held, hands: SimulatedUser) -> None:
-    app, page = assembly.app, assembly.page
-    enable_colleges(assembly)
-    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=assembly.meeting, title="Horaires", ballot=Ballot.OPEN))
-    app.voting.set_question(app.voting.create_resolutions_from_agenda(assembly.meeting)[0], HOURS)
-    check_in_members(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
-    page.opening.act()
-    page.activateWindow()
-    page.choose_point(next(point.key for point in page.points if point.resolution))
-    hands.wait()
-    page.vote.act()
-    hands.wait()
-    panel = page.vote.mentions
-    for college, boxes in (("Entreprises", ("A5", "B1", "C3")), ("Écoles", ("A1", "B5", "C3"))):
-        panel.college.set_value(college)
-        panel.college.activated.emit(0)
-        for box in boxes:
-            panel.focus_box(box)
-            count_keys(hands, "r")
-            hands.wait(3000)
-    assert read_result_strip(page)[:2] == (
-        "Proposition B retenue",
-        "Cette proposition obtient la mention « Très bien », devant C et A.",
-    )
 
 
 def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: SimulatedUser) -> None:

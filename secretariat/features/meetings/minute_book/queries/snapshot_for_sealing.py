@@ -98,6 +98,7 @@ def build_meeting_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]
         ids[model] = [row["id"] for row in rows]
         facts[model.__tablename__] = rows
     _add_last_holders(facts[Proxy.__tablename__], facts[ProxyAssignment.__tablename__])
+    _add_former_vote_columns(facts[Resolution.__tablename__], facts[VoteCount.__tablename__])
     rounds = ids[ElectionRound]
     facts[CandidateVotes.__tablename__] = _dump_rows(session, CandidateVotes, "round_id", rounds)
     facts[BallotMark.__tablename__] = sorted(
@@ -117,6 +118,17 @@ def _add_last_holders(proxies: list[dict[str, Any]], assignments: list[dict[str,
             default={"holder_id": None, "at": None},
         )
         row["assigned_id"], row["assigned_at"] = last["holder_id"], last["at"]
+
+
+def _add_former_vote_columns(resolutions: list[dict[str, Any]], counts: list[dict[str, Any]]) -> None:
+    """Add the columns of votes between several texts, which older seals cover."""
+    boxes: dict[str, Any] = {}
+    for row in resolutions:
+        former = row["former_columns"] or {}
+        row.update(question=former.get("question"), earlier=former.get("earlier"), settled=former.get("settled", ""))
+        boxes |= former.get("boxes", {})
+    for row in counts:
+        row["boxes"] = boxes.get(str(row["id"]))
 
 
 def _dump_minutes(session: Session, meeting_id: int) -> dict[str, Any] | None:

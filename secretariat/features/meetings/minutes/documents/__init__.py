@@ -53,10 +53,7 @@ from secretariat.features.meetings.pdf.printed_ballots import PrintedBallot
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.features.meetings.rules import LOCKED_MINUTES
 from secretariat.features.meetings.text import format_of_meeting, format_vote_count
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VotingMethod
-from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage
-from secretariat.features.meetings.voting.text import format_proposal_name
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind
 from secretariat.features.members.rules import Gender
 from secretariat.formats.table_writer import build_csv_bytes
 from secretariat.pdf.printed_list import PdfColumn, PrintedList
@@ -68,7 +65,7 @@ _FORMER_OPENINGS = ("L’an deux mille", "In the year ")
 
 
 class _Count(NamedTuple):
-    """Hold the votes for one ``choice`` on a version, proposal or candidate (``option``), or overall."""
+    """Hold the votes for one ``choice`` on a candidate (``option``), or overall."""
 
     round: int | None
     option: str
@@ -109,29 +106,13 @@ def build_votes_csv(
 
 
 def _iter_resolution_counts(fact: ResolutionFact) -> Iterator[_Count]:
-    for stage, figures in fact.rounds:
-        yield from _iter_tally_counts(stage, figures.tally, figures.ranking.retained if figures.ranking else "")
-    if not fact.stage.tally_keys and fact.tally is not None:
-        unknown = {_(choice.label) for choice in fact.empty_boxes if not fact.tally.get_votes(choice)}
-        for count in _iter_tally_counts(fact.stage, fact.tally, ""):
-            yield count._replace(votes=None) if count.choice in unknown else count
-    elif not fact.rounds:
-        yield _Count(None, "", "", None)
-
-
-def _iter_tally_counts(stage: VoteStage, tally: VoteTally, retained: str) -> Iterator[_Count]:
-    for letter in stage.letters if stage.tally_keys else "":
-        labels = (
-            stage.question.mentions if stage.voting_method is VotingMethod.MENTIONS else (_(BallotChoice.FOR.label),)
-        )
-        result = pgettext("proposal", "Selected") if letter == retained else pgettext("proposal", "Not selected")
-        for label, votes in zip(labels, stage.get_profile(tally, letter), strict=True):
-            yield _Count(stage.number, f"{letter}. {stage.question.get_proposal_text(letter)}", label, votes, result)
+    if fact.tally is None:
+        yield _Count(None, "", "", None, fact.result_text)
+        return
     for choice in BallotChoice:
-        if not stage.tally_keys or choice not in (BallotChoice.FOR, BallotChoice.AGAINST):
-            yield _Count(
-                stage.number, stage.letters if stage.is_final else "", _(choice.label), tally.get_votes(choice)
-            )
+        votes = fact.tally.get_votes(choice)
+        is_unknown = choice in fact.empty_boxes and not votes
+        yield _Count(1, "", _(choice.label), None if is_unknown else votes)
 
 
 def _iter_round_counts(round_: RoundFact) -> Iterator[_Count]:
@@ -167,38 +148,12 @@ def _build_ballot(draft: MinutesDraft, fact: ResolutionFact) -> PrintedBallot:
         choices=(_("For"), _("Against"), _("Abstention")),
         notes=(_("A ballot without a cross is blank. A ballot with several crosses is spoilt."),),
     )
-    stage = fact.stage
     if fact.election is not None:
         return replace(
             ballot,
             lead=_("One vote for all the candidates: {names}.", names=join_formatted_names(fact.election.candidates)),
         )
-    if stage.is_final:
-        return replace(ballot, lead=_format_proposals(stage)[0])
-    if stage.voting_method is VotingMethod.VERSIONS:
-        return replace(ballot, choices=(*_format_proposals(stage), _("Abstention")), has_texts=True)
-    if stage.voting_method is VotingMethod.MENTIONS:
-        question = stage.question
-        missing = (
-            _("A ballot with a missing grade is spoilt.")
-            if question.missing_is_null
-            else _("A proposal without a grade counts as “{mention}”.", mention=question.mentions[-1])
-        )
-        notes = (_("Tick one grade for each proposal. A ballot without a cross is blank."), missing)
-        return replace(ballot, choices=_format_proposals(stage), answers=question.mentions, has_texts=True, notes=notes)
     return ballot
-
-
-def _format_proposals(stage: VoteStage) -> tuple[str, ...]:
-    question = stage.question
-    return tuple(
-        _(
-            "{proposal}: {text}",
-            proposal=format_proposal_name(question.way, letter),
-            text=question.get_proposal_text(letter),
-        )
-        for letter in stage.letters
-    )
 
 
 def build_election_ballots(

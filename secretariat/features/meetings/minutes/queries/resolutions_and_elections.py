@@ -43,8 +43,6 @@ from secretariat.features.meetings.voting.models import (
 from secretariat.features.meetings.voting.queries import (
     add_advance_voters,
     find_late_resolution_ids,
-    get_earlier_rounds,
-    get_stages,
     load_named_votes,
     load_resolutions,
 )
@@ -202,14 +200,10 @@ class VoteFactsLoader:
     def _build_resolution_fact(
         self, record: Resolution, at: datetime | None, movements: tuple[MovementFact, ...]
     ) -> ResolutionFact:
-        stages, last = get_stages(record), [VoteFigures.from_json(record.figures)] if record.figures else []
-        stage_results = zip(stages, (*get_earlier_rounds(record), *last), strict=False)
         election = next((other for other in self._elections if other.id == record.election_id), None)
         fact = copy_fields(
             ResolutionFact,
             record,
-            stage=stages[-1],
-            rounds=tuple((stage, figures) for stage, figures in stage_results if figures.ranking is not None),
             election=None if election is None else self._build_election_fact(election),
             is_remote=bool(self._meeting.video_link) and not self._detail.meeting.place,
             fraction=deserialize_fraction(record.fraction),
@@ -237,7 +231,7 @@ class VoteFactsLoader:
         if record.presented_text and (opened_at := self._detail.opened_at) is not None:
             fact = replace(
                 fact,
-                unamended_count=count_imported_votes_before(self._session, record.id, fact.stage.number, opened_at),
+                unamended_count=count_imported_votes_before(self._session, record.id, opened_at),
             )
         return replace(
             fact,
@@ -246,7 +240,7 @@ class VoteFactsLoader:
             fraction=rule.fraction,
             is_strict=rule.is_strict,
             article=rule.article or record.article,
-            tally=figures.tally,
+            tally=None if record.result_text else figures.tally,
             in_room=sum((tally for way, tally in figures.by_way.items() if way not in ADVANCE_CHANNELS), VoteTally()),
             roll_call=self._load_roll_call(record),
             verdict=figures.verdict,
@@ -287,7 +281,6 @@ class VoteFactsLoader:
             instant=fact.instant if stated.at is not None else None,
             is_unanimous=stated.is_unanimous,
             empty_boxes=stated.empty_boxes,
-            is_missing=record.state is ResolutionState.PENDING,  # A further round is due.
             is_partial=bool(stated.empty_boxes) and has_uncounted and not stated.is_unanimous,
             present_count=fact.present_count if fact.advance_count else 0,
             vote_count=fact.vote_count if fact.advance_count else 0,

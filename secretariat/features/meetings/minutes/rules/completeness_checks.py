@@ -252,8 +252,8 @@ def _build_missing_result_check(title: str, is_election: bool, item: ItemFact, k
 
 
 def is_for_or_against(fact: ResolutionFact) -> bool:
-    """Return whether a resolution is a simple text vote, rather than between proposals or on a slate."""
-    return not fact.stage.question.letters and fact.election is None
+    """Return whether a resolution is a vote on a text whose figures can be entered."""
+    return not fact.result_text and fact.election is None
 
 
 def _iter_resolution_checks(

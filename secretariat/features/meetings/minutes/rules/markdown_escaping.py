@@ -38,7 +38,7 @@ Fact = TypeVar("Fact")
 _MULTILINE_FIELDS: Mapping[type, frozenset[str]] = {
     NoteFact: frozenset({"text"}),
     ItemFact: frozenset({"details"}),
-    ResolutionFact: frozenset({"text", "presented_text"}),
+    ResolutionFact: frozenset({"text", "presented_text", "result_text"}),
 }
 
 

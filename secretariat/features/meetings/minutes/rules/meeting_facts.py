@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date, datetime, time
 from fractions import Fraction
 
@@ -13,8 +13,6 @@ from secretariat.features.meetings.offices.rows import OfficeElectionRow
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion, VoteStage
-from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.members.rules import Channel
 
 
@@ -136,8 +134,8 @@ class ResolutionFact:
     """Hold a resolution for the minutes: rule, attendance, counts and result.
 
     ``fraction`` None is the simple majority. The ``quorum`` is restated if ``has_new_quorum``, with its rule if that
-    changed too. ``advance_count`` votes were imported, ``postal_count`` of them postal. ``stage`` is the last round;
-    ``rounds`` lists those between proposals with their figures. ``election`` is set for a slate vote.
+    changed too. ``advance_count`` votes were imported, ``postal_count`` of them postal. ``election`` is set for a
+    slate vote. ``result_text`` replaces the counts: see ``Resolution``.
     """
 
     number: int
@@ -176,8 +174,7 @@ class ResolutionFact:
     late_reason: str = ""  # Why it was voted although not on the agenda.
     explanation: str = ""
     chair: FormattedName | None = None
-    stage: VoteStage = field(default_factory=lambda: VoteStage(question=VoteQuestion(), letters=""))
-    rounds: tuple[tuple[VoteStage, VoteFigures], ...] = ()
+    result_text: str = ""
     election: ElectionFact | None = None
     in_room: VoteTally | None = None  # The tally without advance votes.
     roll_call: tuple[tuple[int, FormattedName, BallotChoice], ...] = ()  # (party id, name, choice)

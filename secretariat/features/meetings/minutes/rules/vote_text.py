@@ -1,4 +1,4 @@
-"""Write the passages of the minutes on resolutions, votes between several proposals, and elections."""
+"""Write the passages of the minutes on resolutions and elections."""
 
 from __future__ import annotations
 
@@ -38,24 +38,13 @@ from secretariat.features.meetings.minutes.rules.names_and_numbers import (
     spell_ordinal,
 )
 from secretariat.features.meetings.text import format_vote_count, join_clauses
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure, VotingMethod
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion, VoteStage
-from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.meetings.voting.text import (
     RoundSummary,
-    explain_majority_judgment,
-    format_majority_grade,
-    format_proposal_counts,
-    format_proposal_letters,
-    format_proposal_name,
     format_round_majority,
     format_seats_filled,
-    format_short_outcome,
     format_tie_break,
-    format_unexpressed_votes,
-    format_version_share,
-    format_votes_by_version,
 )
 from secretariat.features.members.rules import Gender
 
@@ -296,120 +285,6 @@ def _describe_term_and_vacancies(fact: ElectionFact) -> list[str]:
     return texts
 
 
-def build_proposal_blocks(question: VoteQuestion) -> list[str]:
-    """Write each proposal's letter and full text as a Markdown block."""
-    return [
-        _(
-            "**{proposal}**: {text}",
-            proposal=format_proposal_name(question.way, letter),
-            text=question.get_proposal_text(letter),
-        )
-        for letter in question.letters
-    ]
-
-
-def format_stage_title(stage: VoteStage) -> str:
-    """Format the title of a voting round, e.g. « Deuxième tour » or « Vote final sur la version B »."""
-    if stage.is_final:
-        return _("Final vote on version {letter}", letter=stage.letters)
-    return _("{rank} round", rank=capitalise_first(spell_ordinal(stage.number)))
-
-
-def format_majority_judgment_rule(question: VoteQuestion) -> str:
-    """Explain how majority judgment decides and how a missing grade is counted."""
-    missing = (
-        _("a ballot on which a grade is missing is spoilt")
-        if question.missing_is_null
-        else _("a missing grade counts as “{mention}”", mention=question.mentions[-1])
-    )
-    return join_clauses((_("each proposal is given a grade, and the best majority grade wins"), missing)) + "."
-
-
-def format_grades_table(stage: VoteStage, tally: VoteTally, figures: VoteFigures | None = None) -> str:
-    """Format a Markdown table of each proposal's votes by grade, with its median grade if ``figures``."""
-    ranking = figures.ranking if figures is not None else None
-    titles = [_("Proposal"), *stage.question.mentions, *([_("Majority grade")] if ranking else [])]
-    rows = [titles, ["---", *["---:"] * len(stage.question.mentions), *([":---:"] if ranking else [])]]
-    for letter in ranking.order if ranking else stage.letters:
-        mention = [format_majority_grade(stage, ranking, letter)] if ranking else []
-        rows.append([letter, *map(str, stage.get_profile(tally, letter)), *mention])
-    return "\n".join(f"| {' | '.join(cells)} |" for cells in rows)
-
-
-def build_proposal_count_blocks(stage: VoteStage, figures: VoteFigures) -> list[str]:
-    """Write a round's counts by college and, for majority judgment, the grades table and reasoning."""
-    blocks = []
-    for result in figures.by_college:
-        college = capitalise_first(_("college {name}, weight {weight}", name=result.college, weight=result.weight))
-        summary = _("{college}: {counts}", college=college, counts=format_proposal_counts(stage, result.tally))
-        is_judged = stage.voting_method is VotingMethod.MENTIONS and result.tally.expressed
-        blocks += [f"{summary}.", format_grades_table(stage, result.tally)] if is_judged else [f"- {summary}"]
-    if stage.voting_method is VotingMethod.MENTIONS and figures.tally.expressed:
-        counted = _("**{title}**: {counts}.", title=_("Count"), counts=format_proposal_counts(stage, figures.tally))
-        blocks += [
-            counted,
-            format_grades_table(stage, figures.tally, figures),
-            " ".join(explain_majority_judgment(stage, figures)),
-        ]
-    return blocks
-
-
-def format_proposal_result(stage: VoteStage, figures: VoteFigures, chair_phrase: str) -> str:
-    """Format the result of a round between proposals: the winner, a further round or a rejection."""
-    ranking, tally = figures.ranking, figures.tally
-    assert ranking is not None
-    sentences = []
-    if ranking.retained and ranking.level:
-        by = _("a drawing of lots")
-        if figures.verdict is Verdict.CASTING_FOR:
-            by = _("the casting vote {of_chair}", of_chair=chair_phrase)
-        sentences.append(
-            _("{letters} are tied, and {by} decides.", letters=format_proposal_letters(ranking.level), by=by)
-        )
-    if stage.voting_method is VotingMethod.MENTIONS:
-        if not ranking.retained:
-            return _("Nobody graded the proposals. This resolution is **rejected**.")
-        mention = format_majority_grade(stage, ranking, ranking.retained)
-        sentences.append(
-            _(
-                "Proposal {letter} obtains the grade “{mention}”. It is **selected**.",
-                letter=ranking.retained,
-                mention=mention,
-            )
-        )
-        return " ".join(sentences)
-    if figures.by_college and tally.expressed:
-        shares = [
-            _("{count} for {letter}", count=format_version_share(ranking, letter), letter=letter)
-            for letter in ranking.order
-        ]
-        sentences.append(_("Weighted by college, the votes cast make {shares}.", shares=format_list(shares)))
-    if ranking.retained:
-        retained = _(
-            "Version {letter} is **selected** by {votes}, against {others}",
-            letter=ranking.retained,
-            votes=format_vote_count(tally.get_votes(ranking.retained)),
-            others=format_votes_by_version(tally, ranking.order[1:]),
-        )
-        return " ".join((*sentences, join_clauses((retained, format_unexpressed_votes(tally))) + "."))
-    counts = format_proposal_counts(stage, tally)
-    if figures.needed and tally.expressed:
-        sentences.append(
-            ngettext(
-                "No version obtains the one vote required ({counts}).",
-                "No version obtains the {count} votes required ({counts}).",
-                figures.needed,
-                counts=counts,
-            )
-        )
-    else:
-        sentences.append(_("No version obtains the majority required ({counts}).", counts=counts))
-    if ranking.staying:
-        staying = format_proposal_letters(letter for letter in ranking.order if letter in ranking.staying)
-        return " ".join((*sentences, _("Another round is held between {letters}.", letters=staying)))
-    return " ".join((*sentences, _("None is selected: this resolution is **rejected**.")))
-
-
 _WAYS: Mapping[VoteProcedure, str] = {
     VoteProcedure.SHOW_OF_HANDS: N_("by a show of hands"),
     VoteProcedure.ROLL_CALL: N_("by a roll call"),
@@ -468,7 +343,6 @@ def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = 
     blocks = [f"**{name.rstrip('.')}.**", *build_resolution_text_blocks(fact)]
     if len(blocks) > 1 and not blocks[1].startswith(("- ", "**")):
         blocks[:2] = [join_sentences(*blocks[:2])]
-    blocks += build_proposal_blocks(fact.stage.question)
     # The result names a sole winner, but only counts those who are elected together.
     if fact.election is not None and (len(fact.election.candidates) > 1 or not fact.election.elected):
         blocks.append(format_candidates_sentence(fact.election))
@@ -479,7 +353,7 @@ def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = 
     elif fact.late_reason:
         remarks.append(_append_explanation(fact.late_reason, _("This resolution was not on the agenda.")))
     remarks += format_movement_sentences(fact.movements)
-    if fact.tally is not None and fact.quorum is not None and not fact.quorum.is_reached:
+    if fact.verdict is not None and fact.quorum is not None and not fact.quorum.is_reached:
         remarks.append(format_vote_without_quorum(fact.quorum))
     elif fact.has_new_quorum and fact.quorum is not None:
         remarks.append(format_quorum_update(fact.quorum, has_new_rule=fact.has_new_quorum_rule))
@@ -489,17 +363,12 @@ def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = 
     rules = join_sentences(
         _("Vote {way}.", way=way) if way and way != context.way else "", rule if rule != context.rule else ""
     )
-    if earlier := _build_earlier_round_blocks(fact, context.chair):
-        blocks += [rules, *earlier]
-        rules = f"**{format_stage_title(fact.stage)}**."
-    if is_voted:
+    if fact.result_text:
+        blocks += [rules if is_voted else "", *escape_markdown_lines(fact.result_text)]
+    elif is_voted:
         rules = join_sentences(rules, *_describe_voters(fact))
-        details = (
-            build_proposal_count_blocks(*fact.rounds[-1])
-            if fact.stage.tally_keys
-            else [f"- {_format_college_result(college, fact.empty_boxes)}" for college in fact.colleges]
-        )
-        blocks += [rules, *details, result] if earlier or details else [join_sentences(result, rules)]
+        details = [f"- {_format_college_result(college, fact.empty_boxes)}" for college in fact.colleges]
+        blocks += [rules, *details, result] if details else [join_sentences(result, rules)]
     else:
         blocks.append(result)
     return [block for block in blocks if block]
@@ -522,24 +391,6 @@ def build_resolution_text_blocks(fact: ResolutionFact) -> list[str]:
     ]
 
 
-def _build_earlier_round_blocks(fact: ResolutionFact, chair: FormattedName | None) -> list[str]:
-    """Write the rounds between versions that preceded the last vote."""
-    blocks = []
-    for stage, figures in fact.rounds[: fact.stage.number - 1]:
-        votes = ngettext("One vote can be cast.", "{count} votes can be cast.", figures.votes_present)
-        blocks += [
-            f"**{format_stage_title(stage)}**. {votes}",
-            *build_proposal_count_blocks(stage, figures),
-        ]
-        blocks.append(
-            _append_explanation(
-                figures.explanation,
-                format_proposal_result(stage, figures, format_chair_possessive(chair)),
-            )
-        )
-    return blocks
-
-
 def _format_way(fact: ResolutionFact) -> str:
     """Format the way of voting, e.g. « à main levée »; empty if nobody entered it."""
     if fact.is_remote and fact.method is VoteProcedure.SHOW_OF_HANDS:
@@ -549,9 +400,7 @@ def _format_way(fact: ResolutionFact) -> str:
 
 def _format_rule(fact: ResolutionFact) -> str:
     """Format the sentence giving the majority that a resolution needs; empty if nobody entered one."""
-    if fact.stage.voting_method is VotingMethod.MENTIONS:
-        return capitalise_first(format_majority_judgment_rule(fact.stage.question))
-    if fact.is_rule_assumed:
+    if fact.is_rule_assumed or fact.result_text:
         return ""
     article = f"{NO_BREAK}({fact.article})" if fact.article else ""
     return capitalise_first(
@@ -561,10 +410,8 @@ def _format_rule(fact: ResolutionFact) -> str:
 
 def format_required_majority(fact: ResolutionFact) -> str:
     """Format the majority that a resolution needs, e.g. « deux tiers au moins des votants »."""
-    if fact.fraction is None and not fact.rounds:
-        return _("more votes for than against")
     if fact.fraction is None:
-        return _("more votes than all other versions together")
+        return _("more votes for than against")
     base = _(_BASES[fact.base])
     if fact.colleges:
         base = _("of the votes weighted by college")
@@ -577,7 +424,7 @@ def format_required_majority(fact: ResolutionFact) -> str:
 
 def _describe_voters(fact: ResolutionFact) -> list[str]:
     """State how many votes could be cast, unless the result adds up to them and all were cast in the meeting."""
-    is_implied = fact.tally is not None and fact.tally.total == fact.vote_count and not fact.stage.tally_keys
+    is_implied = fact.tally is not None and fact.tally.total == fact.vote_count
     if not fact.vote_count or fact.is_typed_up or (is_implied and not fact.advance_count):
         return []
     people = ngettext("one member present", "{count} members present", fact.present_count) if fact.present_count else ""
@@ -696,11 +543,6 @@ def format_resolution_result(fact: ResolutionFact, chair: FormattedName | None =
         ResolutionState.ADOPTED: _format_adopted,
         ResolutionState.REJECTED: _format_rejected,
     }.get(fact.state)
-    if formatter is not None and fact.stage.tally_keys:
-        return _append_explanation(
-            fact.explanation,
-            format_proposal_result(*fact.rounds[-1], format_chair_possessive(chair)),
-        )
     if fact.election is not None and fact.state is ResolutionState.ADOPTED:
         if (
             fact.tally is None
@@ -814,8 +656,6 @@ def format_short_result(fact: ResolutionFact) -> str:
         return pgettext("resolution", "withdrawn")
     if fact.state not in _VOTED:
         return "" if fact.is_missing else pgettext("resolution", "not put to the vote")
-    if fact.stage.tally_keys:
-        return format_short_outcome(*fact.rounds[-1])
     is_adopted = fact.state is ResolutionState.ADOPTED
     if is_adopted and fact.is_unanimous:
         return pgettext("resolution", "adopted unanimously")

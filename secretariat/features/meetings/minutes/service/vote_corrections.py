@@ -14,7 +14,6 @@ from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.committees.models import Mandate
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.minutes.commands import (
-    CorrectEarlierRound,
     CorrectRollCall,
     CorrectVote,
     WriteResolution,
@@ -30,10 +29,8 @@ from secretariat.features.meetings.minutes.service.save_text_and_annexes import 
     replace_awaited_reference,
 )
 from secretariat.features.meetings.minutes.service.vote_recalculation import (
-    ROUNDS_DIFFER_MESSAGE,
     WINNERS_DIFFER_MESSAGE,
     ResultWouldChangeError,
-    check_counts_fit_ballot,
     compute_vote_figures_at,
     save_corrected_result,
 )
@@ -51,16 +48,13 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     compute_round_outcome,
 )
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import (
     HALF,
-    MajorityBaseTotals,
     Verdict,
     VoteTally,
     compute_votes_needed,
-    serialize_fraction,
 )
-from secretariat.features.meetings.voting.rules.resolution_outcome import decide_stage
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.meetings.voting.service.base_and_state_checks import (
@@ -72,7 +66,6 @@ from secretariat.features.meetings.voting.service.election_results import apply_
 from secretariat.features.meetings.voting.service.election_rounds import check_only_candidates_counted, save_round_count
 from secretariat.features.meetings.voting.service.resolution_setup import add_resolution
 from secretariat.features.meetings.voting.service.vote_count_entry import recount_named_votes, replace_counts
-from secretariat.features.meetings.voting.service.vote_reset import start_next_round
 
 _VOTE_NOT_OVER_MESSAGE = N_("This vote is not over. Enter the votes on the live meeting screen.")
 
@@ -130,51 +123,6 @@ class RecountActions(MinutesTextActions):
             ).to_json()
             self._touch_minutes(unit, meeting)
 
-    def correct_earlier_round(self, command: CorrectEarlierRound) -> None:
-        """Correct the counts of an earlier round between versions.
-
-        Raises ``ResultWouldChangeError`` if other versions would have gone on to the next round.
-        """
-        with self._store.write("") as unit:
-            resolution = unit.get(Resolution, command.resolution_id)
-            meeting, index = lock_unsigned_meeting(unit, resolution.meeting_id), command.number - 1
-            unit.label(N_("Votes on resolution {number} counted"), number=resolution.number)
-            if not 0 <= index < len(earlier := list(resolution.earlier or ())):
-                raise VoteStateError(_VOTE_NOT_OVER_MESSAGE)
-            stored, stage = queries.get_earlier_rounds(resolution)[index], queries.get_stages(resolution)[index]
-            tally = sum((count.tally for count in command.counts), VoteTally())
-            vote_recalculation.check_counts_fit_ballot(stage, command.counts)
-            vote_recalculation.check_tally_within_votes(resolution, tally, stored.votes_present)
-            moment = queries.load_attendance_at(unit.session, meeting, resolution.part, stored.at, meeting.held_on)
-            voters = queries.load_electorate(unit.session, meeting, moment, resolution_id=resolution.id)
-            proxy_votes = stored.ways[VoteChannel.PROXY].votes if VoteChannel.PROXY in stored.ways else 0
-            bases = MajorityBaseTotals(
-                present=stored.votes_present - proxy_votes, represented=proxy_votes, roll=voters.roll_votes
-            )
-            counting_rules = replace(
-                queries.load_counting_rules(unit.session, meeting, stored.rule, voters), bases=bases
-            )
-            assert stored.ranking is not None
-            decision = decide_stage(stage, command.counts, counting_rules, settled=stored.ranking.retained)
-            if decision.ranking is None or decision.ranking.staying != stored.ranking.staying:
-                raise ResultWouldChangeError(ROUNDS_DIFFER_MESSAGE)
-            figures = replace(
-                stored,
-                tally=tally,
-                by_way=queries.sum_by_channel(command.counts),
-                by_college=decision.by_college,
-                base_count=decision.base_count,
-                needed=decision.needed,
-                score=serialize_fraction(decision.score),
-                verdict=decision.verdict,
-                is_tie=decision.is_tie,
-                is_unanimous=decision.is_unanimous,
-                ranking=decision.ranking,
-            )
-            earlier[index] = {**earlier[index], "figures": figures.to_json()}
-            resolution.earlier = earlier
-            self._touch_minutes(unit, meeting)
-
     def correct_roll_call(self, command: CorrectRollCall) -> None:
         """Correct a voter's roll-call choice and decide the vote again. Raises ``NotAVoterError``."""
         with self._store.write("") as unit:
@@ -219,8 +167,8 @@ class VoteCorrectionActions(MinutesTextActions):
         """Add a forgotten vote, or correct a vote's counts or time, and return the resolution's id.
 
         The vote is decided by its rule with the voters of that time. Raises ``VoteStateError`` for a roll call, or for
-        proposals or a slate never voted on; ``ResultWouldChangeError`` if a slate's result would change or another
-        round would be due; another ``UserError`` for a wrong time, too many votes or an unsettled tie.
+        a slate never voted on; ``ResultWouldChangeError`` if a slate's result would change; another ``UserError`` for
+        a wrong time, too many votes or an unsettled tie.
         """
         with self._store.write("") as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
@@ -229,23 +177,19 @@ class VoteCorrectionActions(MinutesTextActions):
                 resolution = add_resolution(unit, meeting, command.agenda_item_id, collapse_spaces(command.title))
             else:
                 resolution = unit.get(Resolution, command.resolution_id)
-            if command.stated is not None:
+            if command.stated is not None and not resolution.result_text:
                 _save_stated_vote(unit, meeting, resolution, command, command.stated)
                 key = build_entry_key(MinutesEntryKind.VOTE, resolution.id)
                 replace_awaited_reference(unit, meeting, resolution.agenda_item_id, key)
                 self._touch_minutes(unit, meeting, key, command.spot)
                 return resolution.id
             stored = VoteFigures.from_json(resolution.figures) if resolution.figures else None
-            stage, named = (
-                queries.get_current_stage(resolution),
-                queries.load_named_votes(unit.session, resolution.id).values(),
-            )
+            named = queries.load_named_votes(unit.session, resolution.id).values()
             is_roll_call = any(vote.counted_as not in ADVANCE_CHANNELS for vote in named)
-            if is_roll_call or (stored is None and (stage.tally_keys or resolution.election_id)):
+            if is_roll_call or resolution.result_text or (stored is None and resolution.election_id):
                 raise VoteStateError(
                     N_("The figures of this vote cannot be edited here. Write the correction below it.")
                 )
-            check_counts_fit_ballot(stage, command.counts)
             resolution.text = command.text.strip() or resolution.text
             replace_counts(unit, resolution.id, command.counts, keep=ADVANCE_CHANNELS)
             figures = compute_vote_figures_at(unit, meeting, resolution, command.at, command.casting)
@@ -292,18 +236,13 @@ def _save_stated_vote(
         raise VoteStateError(N_("These figures are not unanimous. Correct them, or untick “Unanimously”."))
     if resolution.election_id is not None and was_decided and outcome not in (None, resolution.state):
         raise ResultWouldChangeError(WINNERS_DIFFER_MESSAGE)
-    check_counts_fit_ballot(queries.get_current_stage(resolution), command.counts)
     replace_counts(unit, resolution.id, command.counts, keep=ADVANCE_CHANNELS)
     resolution.text, resolution.stated = command.text.strip(), stated.to_json()
     resolution.title = collapse_spaces(command.title) or resolution.title
-    resolution.method, resolution.settled = stated.method or resolution.method, command.settled
+    resolution.method = stated.method or resolution.method
     if any(count.tally.total for count in queries.load_counts(unit.session, resolution.id)):
         figures = compute_vote_figures_at(unit, meeting, resolution, command.at, command.casting)
         resolution.opened_at = command.at
-        if figures.ranking is not None and figures.ranking.staying and not was_decided:
-            unit.label(N_("Resolution {number}: round closed"), number=resolution.number)
-            start_next_round(unit, resolution, figures)
-            return
         save_corrected_result(unit, resolution, _apply_stated_outcome(figures, stated, outcome))
     elif outcome is None:
         raise VoteStateError(N_("Type the votes, tick “Unanimously”, or choose the result."))

@@ -20,14 +20,11 @@ from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Election, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries.live_vote_detail import build_tie_reason
 from secretariat.features.meetings.voting.rules.electorate import Electorate
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally, serialize_fraction
-from secretariat.features.meetings.voting.rules.resolution_outcome import find_missing_grades
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage
+from secretariat.features.meetings.voting.rules.resolution_outcome import TIED_VOTE
 from secretariat.features.meetings.voting.rules.result_snapshots import (
-    GroupTally,
     QuorumSnapshot,
     RecusalSnapshot,
     VoteFigures,
@@ -36,7 +33,6 @@ from secretariat.features.meetings.voting.rules.result_snapshots import (
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (
     TooManyVotesError,
     UnsettledTieError,
-    VoteCountMismatchError,
     label_with_vote_result,
 )
 
@@ -47,9 +43,6 @@ _CHANNEL_BY_PRESENCE = {
 }
 WINNERS_DIFFER_MESSAGE = N_(
     "These figures would change who was elected. Check them, or write the correction below the election."
-)
-ROUNDS_DIFFER_MESSAGE = N_(
-    "These figures would change the rounds that were held. Check them, or write the correction below the vote."
 )
 
 
@@ -64,10 +57,12 @@ def recompute_votes_since(unit: WriteUnit, meeting: Meeting, since: datetime) ->
     """
     session = unit.session
     for resolution in queries.load_resolutions(session, meeting.id):
+        if resolution.result_text:
+            continue
         if resolution.figures is None or (stored := VoteFigures.from_json(resolution.figures)).at < since:
             continue
         recomputed = compute_vote_figures_at(unit, meeting, resolution, stored.at, stored.casting)
-        if (recomputed.is_adopted, recomputed.ranking) != (stored.is_adopted, stored.ranking):
+        if recomputed.is_adopted != stored.is_adopted:
             raise ResultWouldChangeError(
                 N_("This would change the result of resolution {number}. Correct its vote first."),
                 number=resolution.number,
@@ -109,10 +104,9 @@ def compute_vote_figures_at(
     tally = sum((count.tally for count in counted), VoteTally())
     check_tally_within_votes(resolution, tally, voters.votes)
     rule = queries.load_rule_at(session, resolution, voters, at)
-    decision = queries.compute_resolution_decision(session, meeting, resolution, rule, counted, voters, casting)
+    decision = queries.compute_resolution_decision(session, meeting, rule, counted, voters, casting)
     if decision.awaits_casting:
-        message, values = build_tie_reason(decision)
-        raise UnsettledTieError(message, **values)
+        raise UnsettledTieError(TIED_VOTE)
     return copy_fields(
         VoteFigures,
         decision,
@@ -134,13 +128,11 @@ def compute_vote_figures_at(
 def save_corrected_result(unit: WriteUnit, resolution: Resolution, figures: VoteFigures) -> None:
     """Store corrected figures on a resolution and mark it adopted or rejected.
 
-    Raises ``ResultWouldChangeError`` if a slate's result would change or another round would be due.
+    Raises ``ResultWouldChangeError`` if a slate's result would change.
     """
     was_adopted = resolution.state is ResolutionState.ADOPTED
     if resolution.election_id is not None and figures.is_adopted != was_adopted:
         raise ResultWouldChangeError(WINNERS_DIFFER_MESSAGE)
-    if figures.ranking is not None and figures.ranking.staying:
-        raise ResultWouldChangeError(ROUNDS_DIFFER_MESSAGE)
     if resolution.state in (ResolutionState.NOT_PUT, ResolutionState.WITHDRAWN):
         resolution.explanation = ""  # It gave the reason for not voting.
     label_with_vote_result(unit, resolution, figures)
@@ -162,14 +154,6 @@ def check_tally_within_votes(resolution: Resolution, tally: VoteTally, votes: in
             count=tally.total,
             votes=votes,
         )
-
-
-def check_counts_fit_ballot(stage: VoteStage, counts: tuple[GroupTally, ...]) -> None:
-    """Raise ``NotOnBallotError`` for votes on unknown options, ``VoteCountMismatchError`` for missing grades."""
-    for count in counts:
-        stage.check_tally(count.tally)
-    if (missing_grades := find_missing_grades(stage, counts)) is not None:
-        raise VoteCountMismatchError(missing_grades[0], **missing_grades[1])
 
 
 def _load_voters_and_quorum(

@@ -77,8 +77,8 @@ def create_second_meeting(
                 figures=None,
                 explanation="",
                 is_late=False,
-                earlier=None,
-                settled="",
+                result_text="",
+                former_columns=None,
                 election_id=new_slate_ids[resolution.election_id],
             )
     return second

@@ -109,8 +109,8 @@ class LiveVoteActions:
             return voting.proclaim(resolution.id, casting=casting, explanation=explanation)
 
         def on_proclaimed(figures: VoteFigures) -> None:
-            """Stay on the point if another round follows or a slate was rejected; otherwise advance."""
-            if (figures.ranking and figures.ranking.staying) or (resolution.election_id and not figures.is_adopted):
+            """Stay on the point if a slate was rejected; otherwise advance."""
+            if resolution.election_id and not figures.is_adopted:
                 page.focus_after_load = True
             else:
                 page.go_next()

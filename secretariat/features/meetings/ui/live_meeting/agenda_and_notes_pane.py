@@ -15,7 +15,6 @@ from secretariat.features.meetings.ui.live_meeting import attendance_and_results
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
-from secretariat.features.meetings.voting.text import format_voting_method
 from secretariat.ui import theme
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -47,15 +46,13 @@ def _format_progress(point: AgendaPoint) -> str:
         resolution, election = None, point.slate
     if resolution is not None:
         if resolution.figures is not None:
-            return live_meeting_text.format_short_result(resolution.stage, resolution.figures)
+            return live_meeting_text.format_short_result(resolution.figures)
+        if resolution.result_text:
+            return _(resolution.state.label).lower()
         format_state = live_meeting_text.STATE_LINES.get(resolution.state)
         if format_state is not None:
             return format_state()
-        return (
-            format_voting_method(resolution.stage)
-            if resolution.stage.tally_keys
-            else live_meeting_text.format_majority_name(resolution.rule)
-        ).lower()
+        return live_meeting_text.format_majority_name(resolution.rule).lower()
     if election is not None:
         if election.is_closed:
             return _("{count} elected", count=sum(map(keeps_seat, election.candidates)))

@@ -23,9 +23,7 @@ from secretariat.features.meetings.voting.rows import VoteDetail
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
-from secretariat.features.meetings.voting.text import format_short_outcome
 
 if TYPE_CHECKING:
     from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
@@ -132,10 +130,8 @@ def format_ballot_progress(count: int, present: int) -> str:
     return ngettext("{count} ballot out of {present}", "{count} ballots out of {present}", count, present=present)
 
 
-def format_short_result(stage: VoteStage, figures: VoteFigures) -> str:
-    """Summarise a result for the agenda, e.g. « adopté, 50 – 0 – 4 » or « version B retenue »."""
-    if stage.tally_keys:
-        return format_short_outcome(stage, figures)
+def format_short_result(figures: VoteFigures) -> str:
+    """Summarise a result for the agenda, e.g. « adopté, 50 – 0 – 4 »."""
     if figures.is_adopted and figures.is_unanimous:
         return _("adopted unanimously")
     counts = format_short_tally(figures.tally)
@@ -148,13 +144,12 @@ def format_share_of_base(count: int, base: int) -> str:
     return _("{percent} of {votes}", percent=f"{percent}\u00a0%", votes=format_vote_count(base))
 
 
-def format_vote_share(count: int, tally: VoteTally, *, is_short: bool = False) -> str:
+def format_vote_share(count: int, tally: VoteTally) -> str:
     """Format a count as a percentage of the votes cast, e.g. « 83 % des suffrages exprimés »."""
     if not tally.expressed:
         return _("of the votes cast")
     percent = (count * 200 + tally.expressed) // (2 * tally.expressed)
-    text = _("{percent} of those cast") if is_short else _("{percent} of the votes cast")
-    return text.format(percent=f"{percent}\u00a0%")
+    return _("{percent} of the votes cast", percent=f"{percent}\u00a0%")
 
 
 STATE_LINES = {

@@ -212,7 +212,7 @@ class CurrentItemPane(QStackedWidget):
 
     @property
     def is_editing(self) -> bool:
-        """Return whether a resolution or its proposals are being edited."""
+        """Return whether a resolution is being edited."""
         return isinstance(self.currentWidget(), RecordEditor)
 
     def show_view(self, view: QWidget) -> None:
@@ -234,10 +234,8 @@ class CurrentItemPane(QStackedWidget):
 
     def _pin_result_strips(self) -> None:
         """Keep the result strips visible, so that Enter never proclaims a result out of sight."""
-        entry, lines = self.vote.entry, len(self.election.candidates.lines)
-        self.vote.strip_slot.pin(
-            self._is_compact or (entry is not None and len(entry.detail.resolution.stage.letters) > 3)
-        )
+        lines = len(self.election.candidates.lines)
+        self.vote.strip_slot.pin(self._is_compact)
         self.opening.strip_slot.pin(self._is_compact)
         self.election.strip_slot.pin(self._is_compact or lines > _MAX_UNPINNED_CANDIDATES)
 

@@ -218,16 +218,10 @@ def list_key_hints(live: LiveMeetingState, point: AgendaPoint | None) -> tuple[t
         if point.election is not None and point.election.voting_method is VotingMethod.EACH and point.is_running:
             return (("Tab", pgettext("key", "next box")), number, ("R", rest), *common)
         return ((enter, pgettext("key", "next")), *(() if point.is_running else (method,)), *common)
-    stage = point.resolution.stage
-    letters = f"{stage.letters[:1]} – {stage.letters[-1:]}" if stage.number == 1 else " ".join(stage.letters)
-    counts: tuple[tuple[str, str], ...] = (
+    counts = (
         ("P", pgettext("key", "for")),
         ("C", pgettext("key", "against")),
         ("A", pgettext("key", "abstention")),
     )
-    if stage.voting_method is VotingMethod.VERSIONS:
-        counts = ((letters, pgettext("key", "version")), ("S", pgettext("key", "abstention")))
-    elif stage.voting_method is VotingMethod.MENTIONS:
-        counts = ((letters, pgettext("key", "proposal")), ("Tab", pgettext("key", "next grade")))
     before = (method,) if point.slate is not None else (("T", pgettext("key", "amend")),)
     return (*(() if point.is_running else before), *counts, number, ("R", rest), *common)

@@ -10,7 +10,10 @@ from secretariat.core.signed_qr_codes import is_code_or_prefix
 from secretariat.db.change_feed import Changes
 from secretariat.features.meetings.ui.live_meeting.actions import LiveMeetingActions
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
-from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import VoteBreakdownCell, get_choice_keys
+from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import (
+    CHOICE_KEYS,
+    VoteBreakdownCell,
+)
 from secretariat.features.meetings.ui.live_meeting.voting_method_actions import LiveVotingMethodActions
 from secretariat.features.meetings.voting.rules.enums import VotingMethod
 from secretariat.ui.context import UiContext
@@ -119,8 +122,6 @@ def _connect_signals(page: LiveMeetingPage) -> None:
         part.voting_method_pressed.connect(method_actions.show_methods)
         part.print_requested.connect(method_actions.print_ballots)
     vote.card.split_slate_requested.connect(lambda: method_actions.choose(VotingMethod.EACH))
-    vote.versions.final_vote_requested.connect(method_actions.set_final_vote)
-    vote.tie_break_requested.connect(method_actions.settle_tie)
     page.election.slate_vote_requested.connect(lambda: method_actions.choose(VotingMethod.WHOLE_LIST))
     page.election.import_requested.connect(actions.import_online_votes)
     for signal in (
@@ -218,7 +219,6 @@ def _handle_vote_letter(page: LiveMeetingPage, letter: str, key: Qt.Key) -> None
         Qt.Key.Key_S: vote.request_secret_ballot,
         Qt.Key.Key_X: vote.skip_vote,
     }
-    keys = get_choice_keys(vote.entry.detail.resolution.stage) if vote.entry is not None else {}
     if vote.card.voting_method_button.isEnabled():
         commands[Qt.Key.Key_M] = page.method_actions.show_methods
     if not vote.card.amend.isHidden():
@@ -226,10 +226,10 @@ def _handle_vote_letter(page: LiveMeetingPage, letter: str, key: Qt.Key) -> None
     if vote.card.allows_import:
         commands[Qt.Key.Key_I] = vote.request_import
     is_roll_call = vote.voters.is_roll_call
-    is_key = key in (*keys, *commands) or (key == Qt.Key.Key_R and not is_roll_call)
+    is_key = key in (*CHOICE_KEYS, *commands) or (key == Qt.Key.Key_R and not is_roll_call)
     if spelling.detect_word(letter, is_key=is_key, is_roll_call=is_roll_call):
         return
-    if key in commands and key not in keys:
+    if key in commands:
 
         def run_command() -> None:
             page.take_focus()
@@ -237,16 +237,16 @@ def _handle_vote_letter(page: LiveMeetingPage, letter: str, key: Qt.Key) -> None
 
         page.setFocus()  # Keep a following digit out of the count fields.
         spelling.defer_shortcut(letter, run_command)
-    elif key in keys:
+    elif key in CHOICE_KEYS:
         is_recorded = is_roll_call or not vote.is_running
         if is_recorded and letter.isupper() and is_code_or_prefix(letter):
             # A scanned card starts with the same letter: record nothing until the next key tells them apart.
-            spelling.defer_shortcut(letter, lambda: vote.select_choice(keys[key]), may_be_code=True)
+            spelling.defer_shortcut(letter, lambda: vote.select_choice(CHOICE_KEYS[key]), may_be_code=True)
             return
         spelling.record_shortcut(
             letter, page.meeting_actions.create_restore_point() if is_recorded else vote.create_restore_point()
         )
-        vote.select_choice(keys[key])
+        vote.select_choice(CHOICE_KEYS[key])
     else:
         spelling.record_shortcut(letter, vote.create_restore_point())
         vote.fill_remainder()

@@ -17,21 +17,17 @@ from secretariat.features.meetings.ui.live_meeting.resolution_card import shorte
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_COLORS
 from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView
 from secretariat.features.meetings.ui.shared.vote_text import build_quorum_segments, format_quorum_margin
-from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
+from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.enums import (
     CHOICE_LABELS,
     BallotChoice,
     ElectionKind,
     ResolutionState,
-    VotingMethod,
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.text import (
-    format_majority_grade,
     format_outcome_title,
-    format_unexpressed_votes,
-    format_voting_method,
 )
 from secretariat.ui import theme
 from secretariat.ui.theme import set_prop
@@ -42,7 +38,7 @@ FIGURE_PX = 96
 _MAIN_CHOICES = (BallotChoice.FOR, BallotChoice.AGAINST, BallotChoice.ABSTENTION)
 _ROWS_PER_COLUMN, _LONG_TEXT_LENGTH = 5, 90
 
-ProjectorLine = tuple[str, str, str, bool]
+ProjectorLine = tuple[str, str, bool]
 """``(letter, text or name, result, has won)``."""
 
 
@@ -139,29 +135,22 @@ class ProjectorWindow(QWidget):
         self.text.setText(shorten_to_first_line(strip_markdown_marks(resolution.text)) if resolution.text else "")
         is_shown = figures is not None or (resolution.state is ResolutionState.OPEN and not entry.is_secret)
         tally = figures.tally if figures is not None else entry.tally()
-        self._counts.setVisible(is_shown and not resolution.stage.tally_keys)
-        self._show_lines(_build_proposal_lines(resolution, tally if is_shown else None))
+        self._counts.setVisible(is_shown)
+        self._show_lines(())
         if vote.slate is not None:
             self.text.setText(", ".join(candidate.name for candidate in vote.slate.active_candidates))
-        if is_shown and resolution.stage.tally_keys:
-            self.progress.setText(format_unexpressed_votes(tally))
-        elif resolution.state is ResolutionState.OPEN and not is_shown:
+        if resolution.state is ResolutionState.OPEN and not is_shown:
             self.progress.setText(
                 live_meeting_text.format_ballot_progress(max(entry.detail.voted_votes, tally.total), entry.voters.votes)
             )
         self._show_counts(tally if is_shown else VoteTally())
         if figures is not None:
-            outcome = format_outcome_title(resolution.stage, figures)
+            outcome = format_outcome_title(figures)
             self.state.setText(outcome if vote.slate is None else _("The list is elected"))
         elif resolution.state is ResolutionState.OPEN:
             self.state.setText(_("The vote is open"))
         else:
-            stage = resolution.stage
-            self.state.setText(
-                format_voting_method(stage)
-                if stage.voting_method is VotingMethod.MENTIONS
-                else live_meeting_text.format_majority_name(resolution.rule)
-            )
+            self.state.setText(live_meeting_text.format_majority_name(resolution.rule))
 
     def _show_election(self, election: ElectionRow | None, live: LiveMeetingState) -> None:
         """Show the candidates, and the result of the last round once it is closed."""
@@ -181,11 +170,10 @@ class ProjectorWindow(QWidget):
         self.lines = lines
         clear_layout(self._lines)
         column_count = min(3, -(-len(lines) // _ROWS_PER_COLUMN))
-        for index, (letter, text, figure, has_won) in enumerate(lines):
+        for index, (text, figure, has_won) in enumerate(lines):
             tone, role = "ok" if has_won else "", "hero" if column_count == 1 else "title"
             text_label = label(text, "title" if len(text) > _LONG_TEXT_LENGTH else role, tone=tone, wrap=True)
-            head = [label(letter, role, tone=tone)] if letter else []
-            parts = row(*head, (text_label, 1), label(figure, role, tone=tone), spacing=20)
+            parts = row((text_label, 1), label(figure, role, tone=tone), spacing=20)
             column_index, row_index = divmod(index, -(-len(lines) // column_count))
             self._lines.addWidget(wrap_layout(parts), row_index, column_index)
         show_added_widgets(self._lines)
@@ -216,27 +204,6 @@ def _format_last_result(points: Sequence[AgendaPoint]) -> str:
     return _("Last vote, “{title}”: {result}", title=last.title, result=format_point_status(last))
 
 
-def _build_proposal_lines(resolution: ResolutionRow, tally: VoteTally | None) -> list[ProjectorLine]:
-    """Build a line per proposal, with its votes if ``tally`` is given or its grade once proclaimed."""
-    stage, ranking = resolution.stage, resolution.figures.ranking if resolution.figures is not None else None
-
-    def format_result(letter: str) -> str:
-        if stage.voting_method is VotingMethod.MENTIONS:
-            return format_majority_grade(stage, ranking, letter) if ranking is not None else ""
-        return str(tally.get_votes(letter)) if tally is not None and stage.tally_keys else ""
-
-    retained = ranking.retained if ranking is not None else ""
-    return [
-        (
-            letter,
-            shorten_to_first_line(stage.question.get_proposal_text(letter)),
-            format_result(letter),
-            letter == retained,
-        )
-        for letter in stage.letters
-    ]
-
-
 def _build_candidate_lines(election: ElectionRow) -> list[ProjectorLine]:
     last = next((round_row for round_row in election.round_rows[-1:] if round_row.figures is not None), None)
     lines: dict[object, ProjectorLine] = {}
@@ -247,7 +214,7 @@ def _build_candidate_lines(election: ElectionRow) -> list[ProjectorLine]:
             figure = _("{yes} yes, {no} no", yes=votes, no=last.against.get(candidate.id, 0))
         key, name = (candidate.list_name,) * 2 if election.kind is ElectionKind.LIST else (candidate.id, candidate.name)
         if figure or key not in lines:
-            lines[key] = ("", name, figure, keeps_seat(candidate))
+            lines[key] = (name, figure, keeps_seat(candidate))
     return list(lines.values())
 
 

@@ -1,4 +1,4 @@
-"""Show the resolution being voted, with its versions, its slate and the warnings about it."""
+"""Show the resolution being voted, with its slate and the warnings about it."""
 
 from __future__ import annotations
 
@@ -12,10 +12,9 @@ from secretariat.features.meetings.rules.subjects_and_standard_resolutions impor
 from secretariat.features.meetings.text import format_reasons
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
-from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import Swatch, get_choice_color
-from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, ResolutionRow, VoteDetail
+from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, VoteDetail
 from secretariat.features.meetings.voting.rules.enums import METHOD_LABELS, ResolutionState, VoteProcedure, VotingMethod
-from secretariat.features.meetings.voting.text import format_advance_vote_issue, format_voting_method
+from secretariat.features.meetings.voting.text import format_advance_vote_issue
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
@@ -23,7 +22,6 @@ from secretariat.ui.widgets.basic_controls import (
     button,
     clear_layout,
     column,
-    divider_line,
     label,
     row,
     set_layout_spacing,
@@ -90,7 +88,6 @@ class ResolutionCard(CardPanel):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(20, 14, 20, 14), spacing=8, parent=parent)
         self._text = ""
-        self._versions: list[str] = []
         self._is_expanded = False
         self.allows_import = self.is_compact = False
         self.point = 0  # number of the agenda point
@@ -131,33 +128,22 @@ class ResolutionCard(CardPanel):
         """Show one of ``count`` resolutions; ``allows_import`` offers to import advance votes."""
         resolution = detail.resolution
         is_done = resolution.state not in _NOT_DONE
-        stage, numbering = resolution.stage, _("Resolution {number} of {count}")
+        numbering = _("Resolution {number} of {count}")
         # The agenda column numbers points.
-        if self.point not in (0, resolution.number) and stage.number == 1:
+        if self.point not in (0, resolution.number):
             numbering = _("Item {point} · resolution {number}")
         elif slate is not None:
             numbering = _("Election {number} of {count}")
-        elif stage.number > 1:
-            numbering = (
-                _("Resolution {number}, final vote") if stage.is_final else _("Resolution {number}, round {round}")
-            )
-        numbering = numbering.format(number=resolution.number, count=count, round=stage.number, point=self.point)
+        numbering = numbering.format(number=resolution.number, count=count, point=self.point)
         self.number_pill.set_state(numbering, "info")
-        self.rule.set_state(
-            ""
-            if stage.voting_method is VotingMethod.MENTIONS
-            else live_meeting_text.format_majority_name(resolution.rule),
-            "neutral",
-        )
-        self.voting_method_button.setText(
-            format_voting_method(stage) if slate is None else _(VotingMethod.WHOLE_LIST.label)
-        )
+        self.rule.set_state(live_meeting_text.format_majority_name(resolution.rule), "neutral")
+        self.voting_method_button.setText(_(VotingMethod.WHOLE_LIST.label))
         self.voting_method_button.setEnabled(not is_done)
-        is_plain = slate is None and resolution.question.way is VotingMethod.FOR_AGAINST
+        is_plain = slate is None
         self.voting_method_button.setVisible(not is_plain)
         self.other_methods.setVisible(is_plain and not is_done)
         self.split_button.setVisible(slate is not None and not is_done)
-        has_ballots = resolution.method in (VoteProcedure.PAPER, VoteProcedure.SECRET) or bool(stage.tally_keys)
+        has_ballots = resolution.method in (VoteProcedure.PAPER, VoteProcedure.SECRET)
         self.ballot.setVisible(has_ballots and not is_done)
         self.late.set_state(_("Not in the convocation") if resolution.is_late else "", "warn", "act")
         self.late_reason.setText(_("Reason for the vote: {reason}", reason=resolution.explanation))
@@ -172,18 +158,9 @@ class ResolutionCard(CardPanel):
         self.candidates_button.setVisible(has_item and resolution.state is ResolutionState.PENDING)
         self.title.setText(resolution.title)
         text = resolution.text
-        if stage.is_final:
-            text = resolution.question.get_proposal_text(stage.letters)
-        elif stage.voting_method is VotingMethod.MENTIONS and not text and not self.is_compact:
-            text = _("Each voter grades each proposal. The proposal rated best by the majority wins.")
         if text != self._text:
             self._is_expanded = False
         self._text = text
-        letters = stage.letters if stage.voting_method is VotingMethod.VERSIONS else ""
-        self._versions = [
-            _("{proposal}: {text}", proposal=letter, text=stage.question.get_proposal_text(letter))
-            for letter in letters
-        ]
         names = ", ".join(row.name for row in resolution.recused)
         self.recused.setText(
             ngettext(
@@ -202,7 +179,7 @@ class ResolutionCard(CardPanel):
         self.advance_warning.setVisible(bool(text))
 
     def set_compact(self, is_compact: bool) -> None:
-        """Switch to the small-window layout, in which the expanded text includes the versions."""
+        """Switch to the small-window layout."""
         self.is_compact = is_compact
         set_card_compact(self, is_compact)
         for layout in (self._title_row, self._corner):
@@ -220,12 +197,9 @@ class ResolutionCard(CardPanel):
     def _update_text(self) -> None:
         plain = strip_markdown_marks(self._text)
         is_long = len(plain) > MAX_SUMMARY_LENGTH or "\n" in plain
-        versions = self._versions if self.is_compact else []
-        self.expand_button.setVisible(is_long or bool(versions))
-        self.expand_button.setText(
-            _("Show less") if self._is_expanded else _("Show the texts") if versions else _("Full text")
-        )
-        self.text.setText("\n".join((plain, *versions)).strip() if self._is_expanded else shorten_to_first_line(plain))
+        self.expand_button.setVisible(is_long)
+        self.expand_button.setText(_("Show less") if self._is_expanded else _("Full text"))
+        self.text.setText(plain.strip() if self._is_expanded else shorten_to_first_line(plain))
         self.text.setVisible(bool(self.text.text()))
 
 
@@ -244,52 +218,6 @@ def shorten_to_first_line(text: str) -> str:
 
 
 _MAX_COLUMNS = 4
-
-
-class VoteProposalsCard(CardPanel):
-    """Show the full text of each version, with a toggle for a final vote on the winning one."""
-
-    final_vote_requested = Signal(bool)
-
-    def __init__(self) -> None:
-        super().__init__(margins=(20, 10, 16, 6), spacing=0)
-        self._layout_key: object = None
-        self._has_final = False
-        self.title = label("", "strong")
-        self.final = button("", "link", compact=True, on=lambda: self.final_vote_requested.emit(not self._has_final))
-        self._rows = column(spacing=0)
-        self.add(row(self.title, None, self.final), self._rows)
-        self.hide()
-
-    def show_versions(self, resolution: ResolutionRow, *, may_change: bool) -> None:
-        """List the versions of a resolution, dimming eliminated ones; hide for other voting methods."""
-        stage, question = resolution.stage, resolution.question
-        self.setVisible(question.way is VotingMethod.VERSIONS)
-        self._has_final = question.has_final_vote
-        self.title.setText(_("The {count} versions", count=len(question.letters)))
-        self.final.setText(
-            _("Skip the final vote") if self._has_final else _("Add a for-or-against vote on the selected version")
-        )
-        self.final.setVisible(may_change and not stage.is_final)
-        if stage == self._layout_key or question.way is not VotingMethod.VERSIONS:
-            return
-        self._layout_key = stage
-        clear_layout(self._rows)
-        top = Qt.AlignmentFlag.AlignTop
-        for index, letter in enumerate(question.letters):
-            is_in = letter in stage.letters
-            version_text = question.get_proposal_text(letter)
-            text = label(
-                version_text if is_in else _("{text} (set aside)", text=version_text),
-                "" if is_in else "muted",
-                wrap=True,
-            )
-            text.setMinimumWidth(1)
-            if index:
-                self._rows.addWidget(divider_line())
-            parts = (Swatch(get_choice_color(letter)), top), (label(letter, "strong"), top), (text, 1)
-            self._rows.addWidget(wrap_layout(row(*parts, margins=(0, 7, 0, 7))))
-        show_added_widgets(self._rows)
 
 
 class NoCandidatesStrip(ResultStrip):

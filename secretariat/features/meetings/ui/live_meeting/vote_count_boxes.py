@@ -19,15 +19,11 @@ from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import
 )
 from secretariat.features.meetings.ui.shared.vote_text import format_tally
 from secretariat.features.meetings.voting.rules.enums import (
-    CHOICE_LABELS,
     VOTE_CHANNEL_LABELS,
     BallotChoice,
     VoteChannel,
-    VotingMethod,
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.rules.resolution_question_types import PROPOSAL_LETTERS, VoteStage
-from secretariat.features.meetings.voting.text import format_proposal_counts, format_proposal_name, format_version_share
 from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.widgets.azerty_digit_input import MAX_VOTE_COUNT, VoteCountField, get_key_digit
@@ -41,7 +37,6 @@ from secretariat.ui.widgets.basic_controls import (
     label,
     row,
     set_layout_spacing,
-    show_added_widgets,
     wrap_layout,
 )
 from secretariat.ui.widgets.charts import StackBar
@@ -61,42 +56,8 @@ CHOICE_KEYS = {
     Qt.Key.Key_B: BallotChoice.BLANK,
     Qt.Key.Key_N: BallotChoice.NULL,
 }
-SHORTCUT_LETTERS = "".join(map(chr, CHOICE_KEYS)) + PROPOSAL_LETTERS + "SM"
+SHORTCUT_LETTERS = "".join(map(chr, CHOICE_KEYS)) + "SM"
 """The shortcut letters that may be followed by a digit during a vote."""
-# no green or red: these mean for and against
-_PROPOSAL_COLORS = ("info_fill", "plum_fill", "accent", "warn_fill")
-_MAX_COLUMNS, _HUNDRED = 4, 100
-
-
-def get_choice_keys(stage: VoteStage) -> dict[Qt.Key, BallotChoice | str]:
-    """Map keyboard keys to the choices of a vote; proposals use their letters, and S for abstention."""
-    if not stage.tally_keys:
-        return dict(CHOICE_KEYS.items())
-    letters = {Qt.Key(ord(letter)): letter for letter in stage.letters}
-    return {**letters, Qt.Key.Key_S: BallotChoice.ABSTENTION, Qt.Key.Key_N: BallotChoice.NULL}
-
-
-def get_choice_color(choice: BallotChoice | str) -> str:
-    """Return the theme colour token of a choice or proposal."""
-    return (
-        CHOICE_COLORS[choice]
-        if isinstance(choice, BallotChoice)
-        else _PROPOSAL_COLORS[PROPOSAL_LETTERS.index(choice) % len(_PROPOSAL_COLORS)]
-    )
-
-
-def format_choice(choice: BallotChoice | str) -> str:
-    """Return the label of a vote choice, e.g. « Pour » or « Version B »."""
-    return (
-        _(CHOICE_LABELS[choice])
-        if isinstance(choice, BallotChoice)
-        else format_proposal_name(VotingMethod.VERSIONS, choice)
-    )
-
-
-def list_counted_choices(stage: VoteStage) -> tuple[BallotChoice | str, ...]:
-    """Return the choices counted in a vote, with blank and null ballots last."""
-    return (*stage.tally_keys, *tuple(BallotChoice)[2:]) if stage.tally_keys else tuple(BallotChoice)
 
 
 class Swatch(QWidget):
@@ -123,7 +84,7 @@ class VoteCountBox(QFrame):
     typed = Signal(object, int)
     entered = Signal(object)
 
-    def __init__(self, choice: BallotChoice | str, key: str, *, is_line: bool = False) -> None:
+    def __init__(self, choice: BallotChoice, key: str, *, is_line: bool = False) -> None:
         super().__init__()
         self.choice = choice
         self._is_line = is_line
@@ -138,17 +99,14 @@ class VoteCountBox(QFrame):
         self.more = icon_button("plus", _("One more"), on=lambda: self.step_by(1), repeatable=True, kind="secondary")
         for step_button in (self.less, self.more):
             step_button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        head, cap = (
-            (Swatch(get_choice_color(choice)), label(format_choice(choice), "sub")),
-            [KeyCap(key)] if key else [],
-        )
+        head = (Swatch(CHOICE_COLORS[choice]), label(_(choice.label), "sub"))
         if is_line:
             count = self.figure, self.less, self.more
-            self.setLayout(row(*head, (self.detail, 1), *count, *cap, margins=(14, 4, 12, 4)))
+            self.setLayout(row(*head, (self.detail, 1), *count, KeyCap(key), margins=(14, 4, 12, 4)))
         else:
             self.setLayout(
                 column(
-                    row(*head, None, *cap, spacing=8),
+                    row(*head, None, KeyCap(key), spacing=8),
                     row(self.figure, None, self.less, self.more, spacing=4),
                     self.detail,
                     spacing=0,
@@ -166,7 +124,7 @@ class VoteCountBox(QFrame):
         self._value, self._typed_value = value, value - advance_count
         self.figure.setText(str(value))
         self.detail.setText(detail)
-        self.setAccessibleName(f"{format_choice(self.choice)} : {value}")
+        self.setAccessibleName(f"{_(self.choice.label)} : {value}")
         self.setAccessibleDescription(detail)
 
     def set_locked(self, is_locked: bool) -> None:
@@ -235,16 +193,21 @@ class CountsPanel(QWidget):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.boxes: dict[BallotChoice | str, VoteCountBox] = {}
+        self.boxes: dict[BallotChoice, VoteCountBox] = {}
         self.counted = label("", "strong")
         self.needed = label("", "small")
         self.bar = StackBar(thickness=16)
-        self._is_compact = self._has_hundreds = False
-        self._main = QGridLayout()
-        set_layout_spacing(self._main, spacing=12)
-        self._blank_null_row = row(spacing=12)
+        self._main = row(spacing=12)
+        blank_and_null = row(spacing=12)
+        for key, choice in CHOICE_KEYS.items():
+            is_line = choice in _BLANK_AND_NULL
+            box = VoteCountBox(choice, chr(key), is_line=is_line)
+            box.typed.connect(self.typed)
+            box.entered.connect(self.entered)
+            (blank_and_null if is_line else self._main).addWidget(box, 1)
+            self.boxes[choice] = box
         self._root_layout = column(
-            self._main, self._blank_null_row, row(self.counted, None, self.needed), self.bar, spacing=12
+            self._main, blank_and_null, row(self.counted, None, self.needed), self.bar, spacing=12
         )
         self.setLayout(self._root_layout)
 
@@ -253,99 +216,54 @@ class CountsPanel(QWidget):
     ) -> None:
         """Show the proclaimed figures of a vote, or else its current counts."""
         resolution = entry.detail.resolution
-        figures, stage = resolution.figures, resolution.stage
-        if tuple(self.boxes) != list_counted_choices(stage):
-            self._build(stage)
+        figures = resolution.figures
         tally = figures.tally if figures is not None else preview.tally
         present = figures.votes_present if figures is not None else preview.present
-        if (has_hundreds := present >= _HUNDRED) != self._has_hundreds:
-            self._has_hundreds = has_hundreds
-            self.set_compact(self._is_compact)
         result = figures or preview.decision
         advance_tally = sum((count.tally for count in entry.advance), VoteTally())
         for choice, box in self.boxes.items():
             votes, advance_count = tally.get_votes(choice), advance_tally.get_votes(choice)
-            caption = (
-                ""
-                if choice in _BLANK_AND_NULL
-                else live_meeting_text.format_vote_share(votes, tally, is_short=bool(stage.tally_keys))
-            )
+            caption = "" if choice in _BLANK_AND_NULL else live_meeting_text.format_vote_share(votes, tally)
             if choice is BallotChoice.ABSTENTION:
-                caption = _("not votes cast") if stage.tally_keys else _("not among the votes cast")
+                caption = _("not among the votes cast")
             # The statutes may count abstentions or absent members, and the share shown must be the one that decides.
-            if result is not None and not stage.tally_keys and result.base_count > tally.expressed and caption:
+            if result is not None and result.base_count > tally.expressed and caption:
                 caption = live_meeting_text.format_share_of_base(votes, result.base_count)
-            if result is not None and result.ranking is not None and result.by_college and choice in stage.tally_keys:
-                caption = _("{percent} of the votes weighted", percent=format_version_share(result.ranking, choice))
-            if entry.hides_partial_result:
-                votes, advance_count, caption = votes - advance_count, 0, ""
-            elif advance_count:
+            if advance_count:
                 caption = join_clauses((caption, _("{count} cast in advance", count=advance_count)))
             box.set_value(votes, caption, advance_count)
             box.set_locked(is_locked)
             if choice in _BLANK_AND_NULL:
                 box.setVisible(has_ballots or bool(tally.blank_count or tally.null_count))
         self.counted.setText(
-            live_meeting_text.format_ballot_progress(tally.total, present)
-            if entry.hides_partial_result
-            else ngettext(
-                "{total} vote of {count} counted", "{total} votes of {count} counted", present, total=tally.total
-            )
+            ngettext("{total} vote of {count} counted", "{total} votes of {count} counted", present, total=tally.total)
         )
         needed, base = (result.needed, result.base_count) if result is not None else (0, 0)
-        shows_threshold = bool(needed and tally.total) and not entry.hides_partial_result
+        shows_threshold = bool(needed and tally.total)
         self.needed.setText(
             live_meeting_text.format_votes_needed(needed, base, resolution.rule) if shows_threshold else ""
         )
-        # The leading proposal comes first, so that it can be compared with the threshold mark.
-        order = sorted(self.boxes, key=lambda option: -tally.get_votes(option) if option in stage.tally_keys else 0)
         parts = [
-            BarPart(value=tally.get_votes(option), token=get_choice_color(option), text=format_choice(option))
-            for option in order
+            BarPart(value=tally.get_votes(choice), token=CHOICE_COLORS[choice], text=_(choice.label))
+            for choice in BallotChoice
         ]
-        sentence = format_proposal_counts(stage, tally) if stage.tally_keys else format_tally(tally)
-        if entry.hides_partial_result:
-            parts, sentence = [BarPart(value=tally.total, token="neutral_fill")], self.counted.text()
         self.bar.set_parts(
-            parts, total=max(present, tally.total, 1), mark=needed if shows_threshold else None, sentence=sentence
+            parts,
+            total=max(present, tally.total, 1),
+            mark=needed if shows_threshold else None,
+            sentence=format_tally(tally),
         )
 
-    def has_visible_box(self, choice: BallotChoice | str) -> bool:
+    def has_visible_box(self, choice: BallotChoice) -> bool:
         """Return whether the count box of a choice is shown."""
-        return choice in self.boxes and not self.boxes[choice].isHidden()
+        return not self.boxes[choice].isHidden()
 
     def set_compact(self, is_compact: bool) -> None:
-        """Switch to the small-window layout. Four boxes form a 2×2 grid there, or with three-digit counts."""
-        self._is_compact = is_compact
-        main = [box for choice, box in self.boxes.items() if choice not in _BLANK_AND_NULL]
-        is_tight = len(main) == _MAX_COLUMNS and (is_compact or self._has_hundreds)
-        column_count = 1 if len(main) > _MAX_COLUMNS else 2 if is_tight else len(main)
-        for index, box in enumerate(main):
-            self._main.removeWidget(box)
-            self._main.addWidget(box, *divmod(index, column_count))
-        for index in range(_MAX_COLUMNS):
-            self._main.setColumnStretch(index, int(index < column_count))
+        """Switch between the normal and the small-window layout."""
         self._root_layout.setSpacing(6 if is_compact else 12)
-        self._main.setSpacing(4 if column_count == 1 else 8 if is_compact else 12)
+        self._main.setSpacing(8 if is_compact else 12)
         for box in self.boxes.values():
             box.set_compact(is_compact)
-
-    def _build(self, stage: VoteStage) -> None:
-        clear_layout(self._main)
-        clear_layout(self._blank_null_row)
-        keys = {choice: key.name.removeprefix("Key_") for key, choice in get_choice_keys(stage).items()}
-        is_line = len(stage.tally_keys) >= _MAX_COLUMNS
-        self.boxes = {
-            option: VoteCountBox(option, keys.get(option, ""), is_line=is_line or option in _BLANK_AND_NULL)
-            for option in list_counted_choices(stage)
-        }
-        for choice, box in self.boxes.items():
-            box.typed.connect(self.typed)
-            box.entered.connect(self.entered)
-            if choice in _BLANK_AND_NULL:
-                self._blank_null_row.addWidget(box, 1)
-        self.set_compact(self._is_compact)
-        show_added_widgets(self._main)
 
 
 _ICONS = {
@@ -362,7 +280,7 @@ class VoteBreakdownCell(VoteCountField):
 
     changed = Signal(object, object, int)
 
-    def __init__(self, group: CountGroup, choice: BallotChoice | str, name: str) -> None:
+    def __init__(self, group: CountGroup, choice: BallotChoice, name: str) -> None:
         super().__init__(name, 64)
         self._group, self.choice = group, choice
         self.textEdited.connect(lambda text: self.changed.emit(self._group, self.choice, int(text or 0)))
@@ -386,13 +304,13 @@ class VoteBreakdownTable(CardPanel):
         self._grid.setHorizontalSpacing(12)
         self._grid.setVerticalSpacing(3)
         self.add(self._grid)
-        self._cells: dict[tuple[CountGroup, BallotChoice | str], VoteBreakdownCell] = {}
+        self._cells: dict[tuple[CountGroup, BallotChoice], VoteBreakdownCell] = {}
         self._votes: dict[CountGroup, QLabel] = {}
         self._layout_key: tuple[object, ...] = ()
 
     def show_entry(self, entry: VoteCountEntryModel, *, is_locked: bool, has_ballots: bool) -> None:
         """Show the counts of a vote, reusing the cells if possible so that typing is not interrupted."""
-        choices = list_counted_choices(entry.detail.resolution.stage)[: None if has_ballots else -2]
+        choices = tuple(BallotChoice)[: None if has_ballots else -2]
         groups = _list_groups(entry)
         layout_key = (groups, choices, is_locked)
         if layout_key != self._layout_key:
@@ -417,7 +335,7 @@ class VoteBreakdownTable(CardPanel):
             )
             votes_label.setText(str(votes))
 
-    def take_focus(self, choice: BallotChoice | str) -> None:
+    def take_focus(self, choice: BallotChoice) -> None:
         """Focus the first cell of a choice."""
         cell = next((cell for (_group, cell_choice), cell in self._cells.items() if cell_choice == choice), None)
         if cell is not None:
@@ -431,12 +349,12 @@ class VoteBreakdownTable(CardPanel):
         elif index >= 0:
             order[index].setFocus()
 
-    def _build(self, groups: Sequence[CountGroup], choices: Sequence[BallotChoice | str], is_locked: bool) -> None:
+    def _build(self, groups: Sequence[CountGroup], choices: Sequence[BallotChoice], is_locked: bool) -> None:
         clear_layout(self._grid)
         self._cells, self._votes = {}, {}
         has_colleges = any(college for college, _way in groups)
         heads = [_("By college") if has_colleges else _("By attendance mode")]
-        heads += [*map(format_choice, choices), _("Votes")]
+        heads += [*(_(choice.label) for choice in choices), _("Votes")]
         for index, text in enumerate(heads):
             heading = label(text, "group" if index == 0 else "small")
             side = Qt.AlignmentFlag.AlignLeft if index == 0 else Qt.AlignmentFlag.AlignRight
@@ -446,7 +364,7 @@ class VoteBreakdownTable(CardPanel):
             name, holder = self._build_row_header(group)
             self._grid.addWidget(holder, 2 * row_index, 0)
             for index, choice in enumerate(choices, start=1):
-                cell = VoteBreakdownCell(group, choice, f"{name}, {format_choice(choice)}")
+                cell = VoteBreakdownCell(group, choice, f"{name}, {_(choice.label)}")
                 cell.changed.connect(self.changed)
                 cell.moved.connect(self._move_focus)
                 self._cells[group, choice] = cell

@@ -13,16 +13,14 @@ from secretariat.features.meetings.voting.rules.concurrent_count_merge import me
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate, build_electorate
 from secretariat.features.meetings.voting.rules.enums import (
     BallotChoice,
-    ResolutionState,
     VoteChannel,
     VoteProcedure,
-    VotingMethod,
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.resolution_outcome import (
+    TIED_VOTE,
     TOO_MANY_IN_FILE,
-    decide_stage,
-    find_missing_grades,
+    decide_resolution,
 )
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
 from secretariat.ui.widgets.azerty_digit_input import MAX_VOTE_COUNT
@@ -44,7 +42,6 @@ class VoteResultPreview:
     decision: VoteDecision | None
     obstacle: str
     needs_explanation: bool
-    awaits_tie: bool = False
     advance_votes: int = 0  # included in ``present``
 
 
@@ -78,42 +75,9 @@ class VoteCountEntryModel:
         self.voters = build_electorate(snapshot, recused, voted, self._advance_prevails)
 
     @property
-    def has_breakdown(self) -> bool:
-        """Return whether the counts are entered by college or participation mode, not as totals."""
-        return self.has_colleges or any(group != UNGROUPED for group in self.counts)
-
-    @property
-    def is_begun(self) -> bool:
-        """Return whether any vote was cast, including in advance or in an earlier round."""
-        detail = self.detail
-        return bool(self.tally().total or detail.cast or detail.resolution.earlier)
-
-    @property
     def is_secret(self) -> bool:
         """Return whether the vote is by secret or electronic ballot."""
         return self.detail.resolution.method in (VoteProcedure.SECRET, VoteProcedure.ELECTRONIC)
-
-    @property
-    def hides_partial_result(self) -> bool:
-        """Return whether a secret vote between proposals is still being counted."""
-        resolution = self.detail.resolution
-        is_short = self.tally().total < self.voters.votes or bool(
-            find_missing_grades(resolution.stage, self._all_counts())
-        )
-        return (
-            self.is_secret
-            and resolution.state is ResolutionState.OPEN
-            and bool(resolution.stage.tally_keys)
-            and is_short
-        )
-
-    def votes_present(self, college: str = "") -> int:
-        """Return the number of votes that may be cast, in total or in one college."""
-        return self.voters.count_college_votes(college) if college else self.voters.votes
-
-    def college_tally(self, college: str) -> VoteTally:
-        """Return the tally of a college (all colleges if empty), including advance votes."""
-        return sum((count.tally for count in self._all_counts() if college in ("", count.college)), VoteTally())
 
     def _all_counts(self) -> tuple[GroupTally, ...]:
         return (*self.typed_counts(), *self.advance)
@@ -125,7 +89,7 @@ class VoteCountEntryModel:
         typed = sum(self.counts.values(), VoteTally())
         return sum((count.tally for count in self.advance), typed)
 
-    def set_count(self, choice: BallotChoice | str, votes: int, group: CountGroup = UNGROUPED) -> None:
+    def set_count(self, choice: BallotChoice, votes: int, group: CountGroup = UNGROUPED) -> None:
         """Set the count of a choice. Entering a total discards the breakdown, and vice versa."""
         if group == UNGROUPED:
             self.counts = {key: tally for key, tally in self.counts.items() if key == UNGROUPED}
@@ -134,15 +98,10 @@ class VoteCountEntryModel:
         self.counts[group] = self.tally(group).with_votes(choice, max(0, min(votes, MAX_VOTE_COUNT)))
         self.is_changed = True
 
-    def fill_remainder(self, choice: BallotChoice | str, group: CountGroup = UNGROUPED) -> None:
-        """Assign all uncounted votes to a choice; for a grade, those that its proposal still lacks."""
-        if self.has_breakdown and not self.has_colleges:
-            self.counts = {UNGROUPED: sum(self.counts.values(), VoteTally())}
-        stage, college_total = self.detail.resolution.stage, self.college_tally(group[0])
-        counted = college_total.total
-        if stage.voting_method is VotingMethod.MENTIONS and not isinstance(choice, BallotChoice):
-            counted += sum(stage.get_profile(college_total, choice[0])) - college_total.expressed
-        self.set_count(choice, self.votes_present(group[0]) - counted + self.tally(group).get_votes(choice), group)
+    def fill_remainder(self, choice: BallotChoice) -> None:
+        """Assign all uncounted votes to a choice, in a vote without colleges."""
+        self.counts = {UNGROUPED: sum(self.counts.values(), VoteTally())}
+        self.set_count(choice, self.voters.votes - self.tally().total + self.tally(UNGROUPED).get_votes(choice))
 
     def typed_counts(self) -> tuple[GroupTally, ...]:
         """Return the counts to save, without the advance votes."""
@@ -154,16 +113,15 @@ class VoteCountEntryModel:
     def compute_preview(self, casting: BallotChoice | None = None) -> VoteResultPreview:
         """Compute the result that would be proclaimed, and any obstacle; ``casting`` is the chair's vote."""
         tally, present = self.tally(), self.voters.votes
-        detail, resolution = self.detail, self.detail.resolution
+        detail = self.detail
         scales = replace(detail.scales, bases=self.voters.bases)
         try:
-            decision = decide_stage(
-                resolution.stage, self._all_counts(), scales, casting or detail.casting, resolution.settled
-            )
+            decision = decide_resolution(self._all_counts(), scales, casting or detail.casting)
         except UserError:  # The reason is in ``detail.obstacle``.
             decision = None
         difference = present - tally.total
-        obstacle, needs_explanation, mismatch = "", False, find_missing_grades(resolution.stage, self._all_counts())
+        obstacle = ""
+        needs_explanation = False
         if detail.obstacle is not None and detail.obstacle[0] == TOO_MANY_IN_FILE:
             obstacle = translate_reason(detail.obstacle)
         elif difference < 0:
@@ -173,16 +131,14 @@ class VoteCountEntryModel:
                 -difference,
                 present=present,
             )
-        elif mismatch is not None:
-            obstacle = translate_reason(mismatch)
         elif difference > 0:
             obstacle, needs_explanation = _format_missing_votes(difference), True
         elif self.detail.obstacle is not None and not self.is_changed and self.detail.needs_explanation:
             obstacle, needs_explanation = translate_reason(self.detail.obstacle), True
         elif decision is None and self.detail.obstacle is not None:
             obstacle = translate_reason(self.detail.obstacle)
-        elif decision is not None and decision.awaits_casting and decision.ranking is None:
-            obstacle = _("The vote is tied. Enter the chair’s vote.")
+        elif decision is not None and decision.awaits_casting:
+            obstacle = _(TIED_VOTE)
         return VoteResultPreview(
             tally=tally,
             present=present,
@@ -191,7 +147,6 @@ class VoteCountEntryModel:
             obstacle=obstacle,
             needs_explanation=needs_explanation,
             advance_votes=sum(map(self.voters.count_channel_votes, ADVANCE_CHANNELS)),
-            awaits_tie=decision is not None and decision.ranking is not None and decision.awaits_casting,
         )
 
 

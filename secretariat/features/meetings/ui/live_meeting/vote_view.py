@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from functools import cached_property
 from typing import Any
 
 from PySide6.QtCore import Signal
@@ -16,23 +15,19 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.features.association.rules import Statutes
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, QuorumCount
 from secretariat.features.meetings.rules import AssemblyPart
-from secretariat.features.meetings.text import format_vote_count
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.attendance_and_results_text import format_advance_voters_present
 from secretariat.features.meetings.ui.live_meeting.election_view import format_mandates_end
-from secretariat.features.meetings.ui.live_meeting.majority_judgment_panel import MajorityJudgmentPanel
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.features.meetings.ui.live_meeting.resolution_card import (
     ResolutionCard,
     SlateCard,
-    VoteProposalsCard,
     build_flow_row,
 )
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import (
     CountsPanel,
     VoteBreakdownTable,
     VoteCountBox,
-    list_counted_choices,
 )
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import (
     UNGROUPED,
@@ -49,16 +44,11 @@ from secretariat.features.meetings.voting.rules.enums import (
     BallotChoice,
     ResolutionState,
     VoteProcedure,
-    VotingMethod,
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage
 from secretariat.features.meetings.voting.text import (
     VoteResult,
-    format_majority_grade,
     format_outcome_title,
-    format_proposal_counts,
-    format_proposal_letters,
 )
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, make_placeholder_edit, row, wrap_layout
@@ -119,55 +109,29 @@ def describe_vote_state(
         )
     after = _("go to item {number}", number=following) if following else _("finish")
     verb = _("Declare, {following}", following=after) if slate is None else _("Declare the election")
-    return _describe_running(resolution.stage, preview, slate, verb, has_reason=has_reason)
+    return _describe_running(preview, slate, verb, has_reason=has_reason)
 
 
 def _describe_running(
-    stage: VoteStage, preview: VoteResultPreview, slate: ElectionRow | None, verb: str, *, has_reason: bool
+    preview: VoteResultPreview, slate: ElectionRow | None, verb: str, *, has_reason: bool
 ) -> VoteStripContent:
-    tally, decision = preview.tally, preview.decision
-    waiting = VoteStripContent(
-        tone="warn", text=preview.obstacle, detail=_format_counts(stage, tally), verb=verb, may_act=False
-    )
+    tally = preview.tally
+    waiting = VoteStripContent(tone="warn", text=preview.obstacle, detail=format_tally(tally), verb=verb, may_act=False)
     if not tally.total:
-        return replace(waiting, tone="neutral", text=_("Vote in progress"), detail=_format_entry_hint(stage))
+        hint = _("Enter the votes for, against and the abstentions. R fills in the remaining votes.")
+        return replace(waiting, tone="neutral", text=_("Vote in progress"), detail=hint)
     if preview.obstacle and not (preview.needs_explanation and has_reason):
-        return replace(waiting, detail="") if stage.tally_keys else waiting
-    if decision is None:
+        return waiting
+    if preview.decision is None:
         return replace(waiting, text=_("No result yet"), may_act=True)
-    tone, text, detail = _describe_result(stage, decision, tally, slate)
-    ranking = decision.ranking
-    if preview.awaits_tie:
-        return replace(waiting, text=text, detail="")
-    if ranking is not None and len(ranking.staying) == 1:
-        verb = _("Go to the final vote")
-    elif ranking is not None and ranking.staying:
-        letters = format_proposal_letters(letter for letter in ranking.order if letter in ranking.staying)
-        pattern = _("Second round between {letters}") if stage.number == 1 else _("Another round between {letters}")
-        tone, verb = "warn", pattern.format(letters=letters)
+    tone, text, detail = _describe_result(preview.decision, tally, slate)
     return VoteStripContent(tone=tone, text=text, detail=detail, verb=verb)
 
 
-def _format_entry_hint(stage: VoteStage) -> str:
-    if stage.voting_method is VotingMethod.MENTIONS:
-        return _("Enter the votes for each grade, then Tab. R fills in the remaining votes.")
-    if stage.voting_method is VotingMethod.VERSIONS:
-        return _(
-            "Type a letter ({keys}), then the number of votes. R fills in the remaining votes.",
-            keys=", ".join(f"{stage.letters}S"),
-        )
-    return _("Enter the votes for, against and the abstentions. R fills in the remaining votes.")
-
-
-def _format_counts(stage: VoteStage, tally: VoteTally) -> str:
-    return format_proposal_counts(stage, tally) if stage.tally_keys else format_tally(tally)
-
-
-def _describe_result(
-    stage: VoteStage, result: VoteResult, tally: VoteTally, slate: ElectionRow | None
-) -> tuple[str, str, str]:
+def _describe_result(result: VoteResult, tally: VoteTally, slate: ElectionRow | None) -> tuple[str, str, str]:
     """Return ``(tone, title, detail)`` for the result of the counts."""
-    tone, ranking, counts = "ok" if result.is_adopted else "bad", result.ranking, f"{_format_counts(stage, tally)}."
+    tone = "ok" if result.is_adopted else "bad"
+    counts = f"{format_tally(tally)}."
     if slate is not None and result.is_adopted:
         text = ngettext("The candidate is elected", "The {count} candidates are elected", len(slate.active_candidates))
         return tone, text, f"{counts} {format_mandates_end(slate)}".strip()
@@ -177,29 +141,15 @@ def _describe_result(
             _("The list is not elected"),
             _("{counts} Each candidate is now voted on separately.", counts=counts),
         )
-    if ranking is not None and ranking.retained and stage.voting_method is VotingMethod.MENTIONS:
-        mention, others = (
-            format_majority_grade(stage, ranking, ranking.retained),
-            format_proposal_letters(ranking.order[1:]),
-        )
-        counts = _("Grade “{mention}”, ahead of {others}.", mention=mention, others=others)
-    elif ranking is not None and ranking.retained and not ranking.level and not result.by_college:
-        counts = _(
-            "{votes} out of {base}; {needed} were needed.",
-            votes=format_vote_count(tally.get_votes(ranking.retained)),
-            base=result.base_count,
-            needed=result.needed,
-        )
-    return tone, format_outcome_title(stage, result), counts
+    return tone, format_outcome_title(result), counts
 
 
 def _describe_finished(resolution: ResolutionRow, slate: ElectionRow | None) -> tuple[str, str, str]:
     """Return ``(tone, title, detail)`` for a proclaimed, withdrawn or skipped resolution."""
     figures = resolution.figures
     if figures is None:
-        is_withdrawn = resolution.state is ResolutionState.WITHDRAWN
-        return "neutral", _("Withdrawn") if is_withdrawn else _("Not put to the vote"), resolution.explanation
-    tone, text, detail = _describe_result(resolution.stage, figures, figures.tally, slate)
+        return "neutral", _(resolution.state.label), resolution.result_text or resolution.explanation
+    tone, text, detail = _describe_result(figures, figures.tally, slate)
     checked = _("{counts}. The quorum was checked.", counts=detail.removesuffix("."))
     if figures.quorum.reason:
         checked = " ".join((detail, _("The vote is held without a quorum.")))
@@ -219,7 +169,6 @@ class VoteView(QWidget):
     proclaim_requested = Signal(object)  # the entry
     counting = Signal()  # a count is typed
     next_requested = Signal()
-    tie_break_requested = Signal()
     skip_requested = Signal(int, str)
     method_requested = Signal(int, object)
     recuse_requested = Signal(int)
@@ -234,19 +183,19 @@ class VoteView(QWidget):
         self._next = ""
         self._snapshot: PresenceSnapshot | None = None
         self._is_paused = False
-        self._current_choice: BallotChoice | str = BallotChoice.FOR
+        self._current_choice: BallotChoice = BallotChoice.FOR
         self._is_compact = self._is_skipping = False
         self.slate: ElectionRow | None = None
-        self.card, self.slate_card, self.versions = ResolutionCard(), SlateCard(), VoteProposalsCard()
+        self.card = ResolutionCard()
+        self.slate_card = SlateCard()
         self.counts = CountsPanel()
         self.strip = ResultStrip()
         self.strip_slot = ResultStripSlot(self.strip)
         self.proclaim = button("", "primary", icon="right", large=True, on=self.act)
         self.enter_key = KeyCap(pgettext("key", "Enter"))
-        self.settle = button("", icon="grid", large=True, on=self.tie_break_requested.emit)
         self.pending_writes = 0  # Data loaded while counts are being saved is out of date.
         self.anyway = button(_("Vote anyway…"), large=True)
-        for widget in (self.settle, self.anyway, self.proclaim, self.enter_key):
+        for widget in (self.anyway, self.proclaim, self.enter_key):
             self.strip.add_action(widget)
         self.anyway.hide()
         self.explanation = make_placeholder_edit(_("Reason for the difference from the votes present"))
@@ -266,7 +215,6 @@ class VoteView(QWidget):
             self.explanation,
             self.casting_row,
             self.strip_slot,
-            self.versions,
             build_flow_row(self.skip, *self.card.links),
             self.voters,
             self.table,
@@ -277,25 +225,8 @@ class VoteView(QWidget):
         self._connect()
 
     @property
-    def boxes(self) -> dict[BallotChoice | str, VoteCountBox]:
+    def boxes(self) -> dict[BallotChoice, VoteCountBox]:
         return self.counts.boxes
-
-    @cached_property
-    def mentions(self) -> MajorityJudgmentPanel:
-        """Return the majority judgment panel that replaces the count boxes, built on first use."""
-        panel = MajorityJudgmentPanel()
-        panel.typed.connect(self._on_count_typed)
-        panel.entered.connect(self._on_box_entered)
-        panel.ended.connect(self.act)
-        self._parts.insertWidget(self._parts.indexOf(self.counts), panel)
-        self._lay_out_mentions(panel)
-        return panel
-
-    def _lay_out_mentions(self, panel: MajorityJudgmentPanel) -> None:
-        """Place the computation steps, after the result on a small window."""
-        panel.half.setVisible(not self._is_compact)
-        self._parts.removeWidget(panel.steps)
-        self._parts.insertWidget(self._parts.indexOf(self.strip_slot if self._is_compact else panel) + 1, panel.steps)
 
     def _connect(self) -> None:
         self.counts.typed.connect(lambda choice, votes: self._on_count_typed(UNGROUPED, choice, votes))
@@ -334,13 +265,10 @@ class VoteView(QWidget):
         slate: ElectionRow | None = None,
     ) -> None:
         """Show a freshly loaded vote, preserving unsaved counts; ``slate`` is the election that it decides."""
-        previous, stage, focus = self.entry, detail.resolution.stage, self.window().focusWidget()
+        previous = self.entry
+        focus = self.window().focusWidget()
         had_focus = self.isAncestorOf(focus) or self.strip.isAncestorOf(focus)
-        previous_resolution = previous.detail.resolution if previous is not None else None
-        is_same = previous_resolution is not None and (
-            previous_resolution.id,
-            previous_resolution.stage.tally_keys,
-        ) == (detail.resolution.id, stage.tally_keys)
+        is_same = previous is not None and previous.detail.resolution.id == detail.resolution.id
         is_running = detail.resolution.state is ResolutionState.OPEN
         fresh = VoteCountEntryModel(detail, snapshot, advance_prevails=statutes.advance_vote_prevails)
         if (
@@ -355,16 +283,14 @@ class VoteView(QWidget):
             self.explanation.clear()
             self.explanation.setPlaceholderText(_("Reason for the difference from the votes present"))
             self._chosen_casting, self._is_skipping = None, False
+            self._current_choice = BallotChoice.FOR
         self.entry, self._next, self._snapshot, self._is_paused = fresh, following, snapshot, is_paused
         self.slate = slate
         self.slate_card.show_list(slate, is_compact=self._is_compact)
-        self.versions.show_versions(detail.resolution, may_change=detail.resolution.state in _NOT_DONE)
         self.card.show_resolution(detail, count, slate, allows_import=allows_import)
         self.voters.show_detail(detail)
-        first = self._current_choice = self._current_choice if is_same else list_counted_choices(stage)[0]
         self._refresh()
-        if had_focus and is_running and not is_same:  # The count boxes were replaced.
-            self._current_choice = first  # A removed box passed the focus to its neighbour.
+        if had_focus and is_running and not is_same:
             self.take_focus()
 
     def update_presence(self, snapshot: PresenceSnapshot, *, is_paused: bool) -> None:
@@ -380,10 +306,6 @@ class VoteView(QWidget):
     def is_running(self) -> bool:
         return self.entry is not None and self.entry.detail.resolution.state is ResolutionState.OPEN
 
-    @property
-    def _is_majority_judgment(self) -> bool:
-        return self.entry is not None and self.entry.detail.resolution.stage.voting_method is VotingMethod.MENTIONS
-
     def compute_preview(self) -> VoteResultPreview | None:
         """Compute the result that the current counts would give, or None without a vote."""
         return None if self.entry is None else self.entry.compute_preview(self._chosen_casting)
@@ -392,7 +314,7 @@ class VoteView(QWidget):
     def casting_choice(self) -> BallotChoice | None:
         return self._chosen_casting
 
-    def select_choice(self, choice: BallotChoice | str) -> bool:
+    def select_choice(self, choice: BallotChoice) -> bool:
         """Focus the count of a choice, opening the vote if needed; in a roll call, record the choice.
 
         Returns False if the choice cannot be counted now.
@@ -400,7 +322,7 @@ class VoteView(QWidget):
         entry = self.entry
         if entry is None:
             return False
-        if self.voters.is_roll_call and self.is_running and isinstance(choice, BallotChoice):
+        if self.voters.is_roll_call and self.is_running:
             return self.voters.record_choice(choice)
         if entry.detail.resolution.state is ResolutionState.PENDING and choice not in (
             BallotChoice.BLANK,
@@ -409,9 +331,7 @@ class VoteView(QWidget):
             self._current_choice = choice
             self.open_requested.emit(entry.detail.resolution.id)
             return True
-        if not self.is_running or not (
-            self._is_majority_judgment or entry.has_colleges or self.counts.has_visible_box(choice)
-        ):
+        if not self.is_running or not (entry.has_colleges or self.counts.has_visible_box(choice)):
             return False
         self._current_choice = choice
         self.take_focus()
@@ -420,10 +340,8 @@ class VoteView(QWidget):
     def fill_remainder(self) -> None:
         """Assign the uncounted votes to the selected choice (R)."""
         if self.is_running and self.entry is not None and not self.voters.is_roll_call:
-            if self._is_majority_judgment or not self.entry.has_colleges:
-                self.entry.fill_remainder(
-                    self._current_choice, self.mentions.group if self._is_majority_judgment else UNGROUPED
-                )
+            if not self.entry.has_colleges:
+                self.entry.fill_remainder(self._current_choice)
             self._on_counts_changed()
 
     def create_restore_point(self) -> Callable[[], None]:
@@ -454,16 +372,14 @@ class VoteView(QWidget):
         """Focus the count of the selected choice, or the voter list in a roll call."""
         if self.voters.is_roll_call and self.is_running:
             self.voters.list.setFocus()
-        elif self._is_majority_judgment:
-            self.mentions.focus_box(self._current_choice)
         elif self.entry is not None and self.entry.has_colleges:
             self.table.take_focus(self._current_choice)
-        elif self._current_choice in self.boxes:
+        else:
             self.boxes[self._current_choice].setFocus()
 
     def type_key(self, event: QKeyEvent) -> None:
         """Forward a digit or sign key to the count box of the selected choice."""
-        (self.mentions.cells if self._is_majority_judgment else self.boxes)[self._current_choice].keyPressEvent(event)
+        self.boxes[self._current_choice].keyPressEvent(event)
 
     def act(self) -> None:
         """Trigger the main button: open the vote, proclaim its result, or go to the next point."""
@@ -473,8 +389,6 @@ class VoteView(QWidget):
         if not self.proclaim.isEnabled():
             if not self.anyway.isHidden():
                 self.anyway.click()
-            if not self.settle.isHidden():
-                self.settle.setFocus()
             if self.casting_row.isVisibleTo(self) and self._chosen_casting is None:
                 next(part for part in self.casting.findChildren(QPushButton) if part.isChecked()).setFocus()
             return
@@ -494,15 +408,13 @@ class VoteView(QWidget):
         self._parts.setSpacing(6 if is_compact else 12)
         self.counts.set_compact(is_compact)
         self.slate_card.show_list(self.slate, is_compact=is_compact)
-        if "mentions" in vars(self):
-            self._lay_out_mentions(self.mentions)
 
     # Counting
 
-    def _on_box_entered(self, choice: BallotChoice | str) -> None:
+    def _on_box_entered(self, choice: BallotChoice) -> None:
         self._current_choice = choice
 
-    def _on_count_typed(self, group: CountGroup, choice: BallotChoice | str, votes: int) -> None:
+    def _on_count_typed(self, group: CountGroup, choice: BallotChoice, votes: int) -> None:
         if self.entry is not None and self.is_running:
             self._current_choice = choice
             self.entry.set_count(choice, votes, group)
@@ -566,19 +478,11 @@ class VoteView(QWidget):
         is_locked = is_done or entry.has_colleges or by_name
         self._update_status(preview, is_done)
         self.card.show_advance_warning("" if is_done else format_advance_voters_present(entry.detail, snapshot))
-        self.counts.setVisible(not self._is_majority_judgment)
-        if self._is_majority_judgment or "mentions" in vars(self):
-            self.mentions.setVisible(self._is_majority_judgment)
-            self.mentions.steps.setVisible(self._is_majority_judgment and not self.mentions.steps.isHidden())
-        if self._is_majority_judgment:
-            self.mentions.show_entry(entry, resolution.figures or preview.decision, not self.is_running)
-            self.mentions.set_counted(self.is_running and self.proclaim.isEnabled() and not preview.obstacle)
-            self.table.hide()
-            return
+        self.counts.setVisible(not resolution.result_text)
         self.counts.show_counts(entry, preview, is_locked=is_locked, has_ballots=has_ballots)
         self.table.show_entry(entry, is_locked=is_done or by_name, has_ballots=has_ballots)
         # All ballots go into one box, so there is no breakdown by participation mode.
-        self.table.setVisible(not (has_ballots or resolution.stage.tally_keys) or entry.has_colleges)
+        self.table.setVisible((not has_ballots or entry.has_colleges) and not resolution.result_text)
 
     def _update_status(self, preview: VoteResultPreview, is_done: bool) -> None:
         entry, snapshot = self.entry, self._snapshot
@@ -596,7 +500,7 @@ class VoteView(QWidget):
         self.skip.setVisible(not is_done and (is_lost or not self.is_running or not preview.tally.total))
         may_cast = resolution.rule.has_casting_vote
         is_tie = self.is_running and decision is not None and decision.is_tie
-        self.casting_row.setVisible(is_tie and may_cast and not resolution.stage.tally_keys)
+        self.casting_row.setVisible(is_tie and may_cast)
         needs_why = resolution.state is ResolutionState.OPEN and preview.needs_explanation and preview.tally.total > 0
         is_typing_why = self.explanation.hasFocus() or bool(self.explanation.text())
         self.explanation.setVisible(not is_done and (needs_why or is_typing_why))
@@ -609,9 +513,6 @@ class VoteView(QWidget):
             has_reason=bool(self.explanation.text().strip()),
             slate=self.slate,
         )
-        is_counted = not preview.obstacle or (preview.needs_explanation and bool(self.explanation.text().strip()))
-        self.settle.setVisible(is_tie and preview.awaits_tie and is_counted)
-        self.settle.setText(_("Casting vote…") if may_cast else _("Draw lots"))
         ended = (
             _("Some voters left during the vote. The result is calculated as before they left.")
             if entry.detail.has_ended

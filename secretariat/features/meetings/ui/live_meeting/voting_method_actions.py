@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
-from functools import cached_property, partial
+from functools import cached_property
 
-from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.features.meetings.offices.text import is_office_election_title
@@ -15,16 +14,12 @@ from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPo
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.voting_method_popup import VotingMethodPopup
 from secretariat.features.meetings.ui.office_election_dialog import open_office_election_dialog
-from secretariat.features.meetings.ui.resolution_editor import VotingMethodEditor
-from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
+from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VotingMethod
-from secretariat.features.meetings.voting.rules.resolution_question_types import MIN_PROPOSALS, VoteQuestion
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
-from secretariat.features.meetings.voting.text import format_proposal_name
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.ui.actions import act
 from secretariat.ui.pdf_preview_and_printing import preview_print
-from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 _CANDIDATE_METHODS = (VotingMethod.EACH, VotingMethod.WHOLE_LIST)
 
@@ -34,7 +29,6 @@ class LiveVotingMethodActions:
 
     def __init__(self, page: LiveMeetingView) -> None:
         self._page, self._context, self._app = page, page.context, page.app
-        self._edited_resolution_id = 0
 
     @cached_property
     def popup(self) -> VotingMethodPopup:
@@ -44,16 +38,6 @@ class LiveVotingMethodActions:
         popup.closed.connect(self._page.take_focus)
         self._page.centre.popups.append(popup)
         return popup
-
-    @cached_property
-    def editor(self) -> VotingMethodEditor:
-        """Return the editor of the proposals to choose between, built on first use."""
-        editor = VotingMethodEditor(self._context.drafts)
-        editor.setMinimumWidth(1)
-        editor.recorded.connect(self._save_proposals)
-        editor.closed.connect(self._page.show_point)
-        self._page.centre.addWidget(editor)
-        return editor
 
     def show_methods(self) -> None:
         """Open the list of voting methods with the suggested one focused (M)."""
@@ -73,13 +57,9 @@ class LiveVotingMethodActions:
                 if election.can_elect_as_slate and current is VotingMethod.FOR_AGAINST
                 else current
             )
-            disabled = dict.fromkeys(MIN_PROPOSALS, _("only for a resolution (F7 adds one)"))
+            disabled = {}
         elif point.resolution is not None:
-            question = point.resolution.question
-            current = question.way
-            proposed = (
-                VotingMethod.VERSIONS if question.proposals[1:] and current is VotingMethod.FOR_AGAINST else current
-            )
+            current = proposed = VotingMethod.FOR_AGAINST
             may_elect = point.item is not None and point.resolution.state is ResolutionState.PENDING
             reason = _("only for an agenda item, before its vote opens")
             disabled = {} if may_elect else dict.fromkeys(_CANDIDATE_METHODS, reason)
@@ -89,12 +69,12 @@ class LiveVotingMethodActions:
         self.popup.open_below(anchor, current, proposed, disabled, is_election=election is not None)
 
     def choose(self, method: VotingMethod) -> None:
-        """Apply a voting method to the current point, asking for proposals or candidates if needed."""
+        """Apply a voting method to the current point, asking for candidates if needed."""
         point = self._page.current_point()
         if point is None:
             return
         self._page.flush_counts()
-        election, resolution = point.election or point.slate, point.resolution
+        election = point.election or point.slate
         if election is not None:
             if method is not election.voting_method:
                 self._set_kind(election, _get_election_kind(method, election))
@@ -102,19 +82,6 @@ class LiveVotingMethodActions:
                 self.edit_candidates()
         elif method in _CANDIDATE_METHODS:
             self.edit_candidates(ElectionKind.APPROVAL if method is VotingMethod.EACH else ElectionKind.TOGETHER)
-        elif resolution is not None:
-            question = replace(resolution.question, way=method)
-            if method in MIN_PROPOSALS and (method is resolution.question.way or not _is_complete(question)):
-                self.edit_proposals(resolution, question)
-            elif method is not resolution.question.way:
-                self._set_question(resolution.id, question)
-
-    def set_final_vote(self, has_final_vote: bool) -> None:
-        """Set whether the winning version is put to a final vote for or against."""
-        if (entry := self._page.vote.entry) is not None:
-            self._page.flush_counts()
-            resolution = entry.detail.resolution
-            self._set_question(resolution.id, replace(resolution.question, has_final_vote=has_final_vote))
 
     def edit_candidates(self, kind: ElectionKind | None = None) -> None:
         """Open the dialog for the candidates of the current item, then go to its election."""
@@ -135,28 +102,6 @@ class LiveVotingMethodActions:
         )
         if page.live is not None:
             open_office_election_dialog(page, page.live.detail.meeting.id, item.id if item and is_election else None)
-
-    def settle_tie(self) -> None:
-        """Draw lots among equal proposals, or ask which one the chair prefers."""
-        vote, entry, preview = self._page.vote, self._page.vote.entry, self._page.vote.compute_preview()
-        if entry is None or preview is None or preview.decision is None or preview.decision.ranking is None:
-            return
-        resolution, voting = entry.detail.resolution, self._app.voting
-
-        def settle(letter: str, _checked: bool = False) -> None:
-            vote.flush_autosave()
-            self._page.focus_after_load = True
-            act(self._context, lambda _p: voting.settle_tie(resolution.id, letter), owner=self._page)
-
-        if not resolution.rule.has_casting_vote:
-            settle("")
-            return
-        menu = PlainMenu(vote)
-        for letter in preview.decision.ranking.level:
-            menu.addAction(format_proposal_name(resolution.stage.voting_method, letter)).triggered.connect(
-                partial(settle, letter)
-            )
-        menu.popup(vote.settle.mapToGlobal(vote.settle.rect().bottomLeft()))
 
     def print_ballots(self) -> None:
         """Open the print preview of the ballots for the current vote, one per voter."""
@@ -186,39 +131,6 @@ class LiveVotingMethodActions:
 
         act(self._context, lambda _progress: voting.elections(meeting_id), on_done=on_loaded, owner=page)
 
-    def edit_proposals(self, resolution: ResolutionRow, question: VoteQuestion) -> None:
-        """Replace the vote view with the editor of a resolution's proposals."""
-        self._edited_resolution_id = resolution.id
-        self._page.centre.setCurrentWidget(self.editor)
-        self.editor.open_question(resolution, question)
-
-    def _save_proposals(self, question: VoteQuestion) -> None:
-        voting, resolution_id, editor, entry = (
-            self._app.voting,
-            self._edited_resolution_id,
-            self.editor,
-            self._page.vote.entry,
-        )
-        discards_votes = (
-            entry is not None and entry.is_begun and not question.is_same_ballot(entry.detail.resolution.question)
-        )
-        if discards_votes and not self._confirm_restart():
-            return
-
-        def on_saved(_none: object) -> None:
-            self._page.focus_after_load = True
-            editor.close_after_save()
-
-        editor.execute_command(
-            self._context,
-            question,
-            lambda edited: voting.set_question(resolution_id, edited, starts_again=discards_votes),
-            on_saved,
-        )
-
-    def _set_question(self, resolution_id: int, question: VoteQuestion) -> None:
-        self._change_method(lambda again: self._app.voting.set_question(resolution_id, question, starts_again=again))
-
     def _set_kind(self, election: ElectionRow, kind: ElectionKind) -> None:
         self._change_method(lambda again: self._app.voting.set_election_kind(election.id, kind, starts_again=again))
 
@@ -247,14 +159,6 @@ class LiveVotingMethodActions:
             verb=_("Start again"),
             is_final=False,
         )
-
-
-def _is_complete(question: VoteQuestion) -> bool:
-    try:
-        question.validate()
-    except ValidationError:
-        return False
-    return True
 
 
 def _get_election_kind(method: VotingMethod, election: ElectionRow) -> ElectionKind:

@@ -1,4 +1,4 @@
-"""Choose one of the five voting methods in a popup, by digit key or click."""
+"""Choose a voting method in a popup, by digit key or click."""
 
 from __future__ import annotations
 
@@ -24,10 +24,8 @@ from secretariat.ui.widgets.row_button import RowButton
 
 _ICONS_AND_HINTS = {
     VotingMethod.FOR_AGAINST: ("vote", N_("vote for, against or abstain")),
-    VotingMethod.VERSIONS: ("split", N_("choose A, B or C, with a second round if needed")),
     VotingMethod.EACH: ("usercheck", N_("a separate vote on each candidate")),
     VotingMethod.WHOLE_LIST: ("people", N_("one vote for all the candidates of a list")),
-    VotingMethod.MENTIONS: ("star", N_("each proposal is graded, and the best-rated wins")),
 }
 _WIDTH = 440
 _STEPS = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1, Qt.Key.Key_Tab: 1, Qt.Key.Key_Backtab: -1}

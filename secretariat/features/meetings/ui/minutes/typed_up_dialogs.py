@@ -26,7 +26,6 @@ from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDia
 from secretariat.features.meetings.ui.minutes.vote_dialogs import (
     add_procedure_field,
     add_removal_actions,
-    open_proposal_counts_dialog,
     open_vote_count_dialog,
     read_stated_result,
 )
@@ -57,8 +56,6 @@ def open_result_dialog(
         open_election_dialog(location, fact.id)
     elif fact.election is not None:
         open_election_dialog(location, fact.election.id)
-    elif fact.stage.tally_keys:
-        open_proposal_counts_dialog(location, fact, fact.stage.number)
     else:
         open_vote_count_dialog(location, fact)
 

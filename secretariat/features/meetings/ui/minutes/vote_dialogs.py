@@ -16,7 +16,6 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.minutes.commands import (
-    CorrectEarlierRound,
     CorrectRollCall,
     CorrectVote,
     WriteResolution,
@@ -24,17 +23,14 @@ from secretariat.features.meetings.minutes.commands import (
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import is_for_or_against
 from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, ResolutionFact, RoundFact
-from secretariat.features.meetings.minutes.rules.vote_text import format_stage_title
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.voting.commands import RecordRound
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure, VotingMethod
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage, build_grade_key
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
-from secretariat.features.meetings.voting.text import format_proposal_name
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
@@ -54,7 +50,6 @@ def _read_result(resolution_id: int, page: MinutesEditorData) -> object:
             fact.roll_call,
             fact.colleges,
             fact.instant if fact.tally else None,
-            [figures.tally for _stage, figures in fact.rounds],
         )
         for item in page.facts.all_items
         for fact in item.resolutions
@@ -318,21 +313,12 @@ def iter_resolution_corrections(fact: ResolutionFact) -> Iterator[Correction]:
 
     Yield nothing for counts imported from a file after the meeting.
     """
-    count = _("Vote count")
     if fact.tally is not None and fact.instant is None and not fact.is_typed_up:
         return
-    for stage, _figures in fact.rounds[: fact.stage.number - 1]:
-        yield (
-            f"{count} · {format_stage_title(stage)}",
-            partial(open_proposal_counts_dialog, fact=fact, number=stage.number),
-        )
-    last = f"{count} · {format_stage_title(fact.stage)}" if fact.stage.number > 1 else count
     if fact.roll_call:
         yield _("Answer to the roll call"), partial(open_roll_call_dialog, fact=fact)
-    elif fact.tally is not None and fact.stage.tally_keys:
-        yield last, partial(open_proposal_counts_dialog, fact=fact, number=fact.stage.number)
     elif fact.tally is not None or is_for_or_against(fact):
-        yield last, partial(open_vote_count_dialog, fact=fact)
+        yield _("Vote count"), partial(open_vote_count_dialog, fact=fact)
     if fact.election is not None:
         yield from iter_election_corrections(fact.election)
 
@@ -385,80 +371,6 @@ def open_round_dialog(location: MinutesLocation, election: ElectionFact, fact: R
 
     call = location.context.opened.minutes.correct_round
     return dialog.open_with(location.build_draft_name("round", fact.id), values, build_command, call, "ballot_count")
-
-
-def open_proposal_counts_dialog(location: MinutesLocation, fact: ResolutionFact, number: int) -> FactDialog:
-    """Open a dialog to correct the votes for each version or grade in round ``number`` of a resolution.
-
-    For the last round, only the votes cast in the room are edited.
-    """
-    stage, figures = fact.rounds[number - 1] if number <= len(fact.rounds) else (fact.stage, None)
-    writing, is_stated = location.context.opened.minutes, fact.is_typed_up or fact.is_missing
-    is_last, subtitle = number == fact.stage.number, format_resolution_label(fact)
-    if figures is None:
-        tallies = _get_tallies_by_college(location, None)
-    else:
-        tallies = {result.college: result.tally for result in figures.by_college} or {"": figures.tally}
-    if figures is not None and is_last and fact.advance_count:
-        subtitle = _("{resolution} · excluding votes cast in advance, which are kept", resolution=subtitle)
-        tallies = dict.fromkeys(tallies, VoteTally()) if figures.by_college else {"": fact.in_room or VoteTally()}
-    rows = len(tallies) * (
-        2 * len(stage.letters) + 1 if stage.voting_method is VotingMethod.MENTIONS else len(stage.letters) // 3 + 2
-    )
-    dialog = location.build_dialog(_("Vote count"), subtitle, min(200 + 70 * (rows + is_stated), _MAX_HEIGHT))
-    location.watch(dialog, partial(_read_result, fact.id))
-    boxes, values = tuple(_iter_count_fields(stage)), {}
-    for rank, (college, tally) in enumerate(tallies.items()):
-        if college:
-            dialog.form.add_section(college, rule=False)
-        for index, (box, name, span) in enumerate(boxes):
-            dialog.form.add(f"box_{rank}_{index}", name, _build_count_field(), span)
-            values[f"box_{rank}_{index}"] = tally.get_votes(box) if figures is not None else None
-    if is_stated and is_last:
-        add_procedure_field(dialog, 6)
-        letters = [(None, "—"), *((letter, letter) for letter in stage.letters)]
-        dialog.form.add("settled", _("In a tie, the choice was"), ComboField(letters), 6)
-        add_removal_actions(dialog, location, resolution_id=fact.id)
-
-    def build_command(typed: dict[str, Any]) -> CorrectVote | CorrectEarlierRound:
-        def tally(rank: int) -> VoteTally:
-            box_tallies = (
-                VoteTally().with_added_votes(box_spec[0], typed[f"box_{rank}_{index}"] or 0)
-                for index, box_spec in enumerate(boxes)
-            )
-            return sum(box_tallies, VoteTally())
-
-        counts = tuple(GroupTally(college=college, tally=tally(rank)) for rank, college in enumerate(tallies))
-        if is_last:
-            return CorrectVote(
-                meeting_id=location.meeting_id,
-                resolution_id=fact.id,
-                at=figures.at if figures is not None else location.at,
-                counts=counts,
-                text=fact.text,
-                settled=typed.get("settled") or "",
-                stated=read_stated_result(typed) if is_stated else None,
-            )
-        return CorrectEarlierRound(resolution_id=fact.id, number=number, counts=counts)
-
-    call: Callable[[Any], object] = writing.correct_vote if is_last else writing.correct_earlier_round
-    return dialog.open_with(
-        location.build_draft_name(f"proposals{number}", fact.id), values, build_command, call, "box_0_0"
-    )
-
-
-def _iter_count_fields(stage: VoteStage) -> Iterator[tuple[BallotChoice | str, str, int]]:
-    """Yield ``(box, label, span)`` for each count field, on a 12-column grid.
-
-    The five grades of a proposal fill two rows.
-    """
-    for letter in stage.letters:
-        if stage.voting_method is VotingMethod.MENTIONS:
-            for rank, grade in enumerate(stage.question.mentions):
-                yield build_grade_key(letter, rank), f"{letter} · {grade}", 4 if rank < 3 else 6
-        else:
-            yield letter, format_proposal_name(stage.voting_method, letter), 6 if len(stage.letters) in (2, 4) else 4
-    yield from ((choice, capitalise_first(_(choice.label)), 4) for choice in _NEUTRAL_CHOICES)
 
 
 def open_roll_call_dialog(location: MinutesLocation, fact: ResolutionFact) -> FactDialog:

@@ -40,8 +40,7 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
     VoteTally,
     deserialize_fraction,
 )
-from secretariat.features.meetings.voting.rules.resolution_outcome import CountingRules, decide_stage
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion, VoteStage
+from secretariat.features.meetings.voting.rules.resolution_outcome import CountingRules, decide_resolution
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision, VoteFigures
 from secretariat.features.members.models import Party
 
@@ -62,29 +61,6 @@ def build_majority_rule(statutes: Statutes) -> MajorityRule:
 def get_resolution_rule(resolution: Resolution) -> MajorityRule:
     """Return the majority rule stored on a resolution."""
     return copy_fields(MajorityRule, resolution, fraction=deserialize_fraction(resolution.fraction))
-
-
-def get_earlier_rounds(resolution: Resolution) -> tuple[VoteFigures, ...]:
-    """Return the results of a resolution's rounds before the latest one."""
-    return tuple(VoteFigures.from_json(round_["figures"]) for round_ in resolution.earlier or ())
-
-
-def get_current_stage(resolution: Resolution) -> VoteStage:
-    """Return the question and proposals of a resolution's current or last round."""
-    return get_stages(resolution)[-1]
-
-
-def get_stages(resolution: Resolution) -> tuple[VoteStage, ...]:
-    """Return the question and proposals of each round of a resolution, in order."""
-    question = VoteQuestion.from_json(resolution.question)
-    letters = [
-        question.letters,
-        *(figures.ranking.staying for figures in get_earlier_rounds(resolution) if figures.ranking),
-    ]
-    return tuple(
-        VoteStage(question=question, letters=round_letters, number=number)
-        for number, round_letters in enumerate(letters, start=1)
-    )
 
 
 def find_slate_resolution(session: Session, election_id: int) -> Resolution | None:
@@ -158,11 +134,7 @@ def load_advance_voter_ids(session: Session, meeting_id: int) -> frozenset[int]:
         | BallotMark.round_id.in_(rounds.where(Election.meeting_id == meeting_id)),
         BallotMark.counted_as.in_(ADVANCE_CHANNELS),
     )
-    earlier = session.scalars(select(Resolution.earlier).where(Resolution.meeting_id == meeting_id))
-    before = (
-        party_id for earlier_rounds in earlier for round_ in earlier_rounds or () for party_id in round_["advance"]
-    )
-    voter_ids = {*session.scalars(named), *session.scalars(marked), *before}
+    voter_ids = {*session.scalars(named), *session.scalars(marked)}
     cast = load_imported_voters(session, meeting_id)
     giver_ids = {party_id for party_id, by in cast if party_id != by}
     if (
@@ -221,10 +193,10 @@ def _build_resolution_row(resolution: Resolution, recused: Iterable[RecusalRow],
         resolution,
         rule=get_resolution_rule(resolution),
         is_late=is_late,
-        figures=VoteFigures.from_json(resolution.figures) if resolution.figures else None,
+        figures=VoteFigures.from_json(resolution.figures)
+        if resolution.figures and not resolution.result_text
+        else None,
         recused=tuple(recused),
-        stage=get_current_stage(resolution),
-        earlier=get_earlier_rounds(resolution),
     )
 
 
@@ -324,7 +296,6 @@ def load_counting_rules(session: Session, meeting: Meeting, rule: MajorityRule, 
 def compute_resolution_decision(
     session: Session,
     meeting: Meeting,
-    resolution: Resolution,
     rule: MajorityRule,
     counted: tuple[GroupTally, ...],
     voters: Electorate,
@@ -332,7 +303,7 @@ def compute_resolution_decision(
 ) -> VoteDecision:
     """Decide a resolution from its counts. Raises ``CollegeWeightsError`` if weights are invalid."""
     counting_rules = load_counting_rules(session, meeting, rule, voters)
-    return decide_stage(get_current_stage(resolution), counted, counting_rules, casting, resolution.settled)
+    return decide_resolution(counted, counting_rules, casting)
 
 
 def load_rule_at(session: Session, resolution: Resolution, voters: Electorate, at: datetime) -> MajorityRule:

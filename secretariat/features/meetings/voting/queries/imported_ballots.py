@@ -101,10 +101,10 @@ def has_imported_ballots(session: Session, owner: InstrumentedAttribute[int | No
     return any(box.counts and box.voters for box in load_records_by(session, owner, id_, OnlineBox.id))
 
 
-def count_imported_votes_before(session: Session, resolution_id: int, number: int, at: datetime) -> int:
-    """Count the votes of a resolution's round from files whose last response precedes an instant."""
+def count_imported_votes_before(session: Session, resolution_id: int, at: datetime) -> int:
+    """Count the votes of a resolution from files whose last response precedes an instant."""
     query = select(OnlineBox.voters).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
-    query = query.where(OnlineBox.resolution_id == resolution_id, OnlineBox.number == number)
+    query = query.where(OnlineBox.resolution_id == resolution_id)
     lists = session.scalars(query.where(func.coalesce(OnlineVote.last_at, OnlineVote.taken_at) < at))
     return sum(votes for voters in lists for _party_id, votes, _by in voters)
 

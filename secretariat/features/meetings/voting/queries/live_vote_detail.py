@@ -24,8 +24,8 @@ from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNE
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.resolution_outcome import (
+    TIED_VOTE,
     TOO_MANY_IN_FILE,
-    find_missing_grades,
     sum_by_college,
 )
 from secretariat.features.meetings.voting.rules.result_snapshots import (
@@ -61,9 +61,7 @@ def load_vote_detail(
     decision: VoteDecision | None = None
     obstacle: Reason | None = None
     try:
-        decision = queries.compute_resolution_decision(
-            session, meeting, resolution, rule, counted, voters, chair_choice
-        )
+        decision = queries.compute_resolution_decision(session, meeting, rule, counted, voters, chair_choice)
     except UserError as error:
         obstacle = (error.message, error.values)
     voted = sum(mark.votes for mark in marks.values())
@@ -73,9 +71,9 @@ def load_vote_detail(
     marked_here = sum(mark.votes for mark in marks.values() if mark.counted_as not in ADVANCE_CHANNELS)
     missing = find_uncounted_votes(voters.votes, tally.total) or find_ballot_box_excess(in_box, marked_here)
     if obstacle is None:
-        obstacle = excess or find_missing_grades(queries.get_current_stage(resolution), counted) or missing
+        obstacle = excess or missing
         if obstacle is None and decision is not None and decision.awaits_casting:
-            obstacle = build_tie_reason(decision)
+            obstacle = (TIED_VOTE, {})
     rules = queries.load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
     colleges: dict[str, int] = {}
     if has_colleges:
@@ -102,15 +100,6 @@ def load_vote_detail(
         secret_if_asked_by=rules.compute_secret_ballot_threshold(len(moment.present)),
         secret_article=rules.articles.get("secret_if_asked_by", ""),
     )
-
-
-def build_tie_reason(decision: VoteDecision) -> Reason:
-    """Build the message asking to settle a tie before the result is proclaimed."""
-    if decision.ranking is None:
-        return N_("The vote is tied. Enter the chair’s vote."), {}
-    return N_("Some proposals are tied ({letters}). Break the tie first."), {
-        "letters": ", ".join(decision.ranking.level)
-    }
 
 
 def find_excess_votes(voters: Electorate, counted: tuple[GroupTally, ...], has_colleges: bool) -> Reason | None:

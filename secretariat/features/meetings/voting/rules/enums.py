@@ -20,14 +20,12 @@ class VoteProcedure(TextChoices):
 class VotingMethod(TextChoices):
     """List the kinds of question put to voters.
 
-    ``EACH`` and ``WHOLE_LIST`` apply to elections, the others to resolutions.
+    ``EACH`` and ``WHOLE_LIST`` apply to elections.
     """
 
     FOR_AGAINST = "for_against", N_("For or against")
-    VERSIONS = "versions", N_("Between several versions")
     EACH = "each", N_("Yes or no for each candidate")
     WHOLE_LIST = "whole_list", N_("Whole list")
-    MENTIONS = "mentions", N_("Majority judgment")
 
 
 class ResolutionState(TextChoices):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from fractions import Fraction
 from typing import Any
 
@@ -18,31 +18,21 @@ HALF = Fraction(1, 2)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VoteTally:
-    """Hold non-negative vote counts by choice. Tallies can be added.
-
-    Between proposals, ``boxes`` replaces for and against: key « B » holds a version's votes, « B1 » to « B5 » a
-    proposal's votes per grade, best first. Zero counts are left out.
-    """
+    """Hold non-negative vote counts by choice. Tallies can be added."""
 
     for_count: int = 0
     against_count: int = 0
     abstention_count: int = 0
     blank_count: int = 0
     null_count: int = 0
-    boxes: Mapping[str, int] = field(default_factory=dict, hash=False)
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "boxes", {box: votes for box, votes in (self.boxes or {}).items() if votes})
         if min(self.to_json().values()) < 0:
             raise ValueError("votes are counted from zero up")
 
     @property
     def expressed(self) -> int:
-        """Return the votes for, against or for a version; in majority judgment, the largest proposal total."""
-        judged: Counter[str] = Counter()
-        for box, votes in self.boxes.items():
-            judged[box[0] if box[1:] else ""] += votes
-        return self.for_count + self.against_count + max(judged.values(), default=0)
+        return self.for_count + self.against_count
 
     @property
     def total(self) -> int:
@@ -57,31 +47,28 @@ class VoteTally:
     def __add__(self, other: VoteTally) -> VoteTally:
         return VoteTally.from_json(Counter(self.to_json()) + Counter(other.to_json()))
 
-    def get_votes(self, choice: BallotChoice | str) -> int:
-        """Return the votes for a choice, or for a key of ``boxes``."""
-        return self.to_json().get(_get_count_key(choice), 0)
+    def get_votes(self, choice: BallotChoice) -> int:
+        return self.to_json()[_get_count_key(choice)]
 
-    def with_votes(self, choice: BallotChoice | str, votes: int) -> VoteTally:
-        """Return a copy of the tally with the count of one choice or box set to ``votes``."""
+    def with_votes(self, choice: BallotChoice, votes: int) -> VoteTally:
+        """Return a copy of the tally with the count of one choice set to ``votes``."""
         return VoteTally.from_json(self.to_json() | {_get_count_key(choice): votes})
 
-    def with_added_votes(self, choice: BallotChoice | str, votes: int) -> VoteTally:
-        """Return a copy of the tally with ``votes`` added to one choice or box."""
+    def with_added_votes(self, choice: BallotChoice, votes: int) -> VoteTally:
+        """Return a copy of the tally with ``votes`` added to one choice."""
         return self.with_votes(choice, self.get_votes(choice) + votes)
 
     def to_json(self) -> dict[str, int]:
-        """Return all counts, including those of ``boxes``, as a flat dict."""
-        return {**{name: getattr(self, name) for name in _COUNT_FIELDS}, **self.boxes}
+        return {name: getattr(self, name) for name in _COUNT_FIELDS}
 
     @classmethod
     def from_json(cls, data: Mapping[str, int]) -> VoteTally:
-        """Rebuild a stored tally; missing counts are 0 and any other keys go into ``boxes``."""
-        boxes = {name: votes for name, votes in data.items() if name not in _COUNT_FIELDS}
-        return cls(**{name: data.get(name, 0) for name in _COUNT_FIELDS}, boxes=boxes)
+        """Rebuild a stored tally; missing counts are 0."""
+        return cls(**{name: data.get(name, 0) for name in _COUNT_FIELDS})
 
 
-def _get_count_key(choice: BallotChoice | str) -> str:
-    return f"{choice.value}_count" if isinstance(choice, BallotChoice) else choice
+def _get_count_key(choice: BallotChoice) -> str:
+    return f"{choice.value}_count"
 
 
 _COUNT_FIELDS = tuple(map(_get_count_key, BallotChoice))

@@ -69,34 +69,11 @@ class CollegeSnapshot:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ProposalRanking:
-    """Rank proposals by letter: ``order`` starts with the best, ``retained`` is the winner or empty.
-
-    ``profiles`` holds each one's votes: one number for a version, five for majority judgment; with colleges they are
-    relative weights. ``level`` are tied for first place. ``staying`` go to another round or, if alone, to the final
-    vote.
-    """
-
-    profiles: Mapping[str, tuple[int, ...]]
-    order: str
-    retained: str = ""
-    level: str = ""
-    staying: str = ""
-
-    def to_json(self) -> dict[str, Any]:
-        return asdict(self) | {"profiles": {letter: list(profile) for letter, profile in self.profiles.items()}}
-
-    @classmethod
-    def from_json(cls, data: Mapping[str, Any]) -> ProposalRanking:
-        return cls(**{**data, "profiles": {letter: tuple(profile) for letter, profile in data["profiles"].items()}})
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class VoteFigures:
     """Hold the snapshot taken when a vote's result was proclaimed.
 
     ``explanation`` justifies a difference between ``votes_present`` and ``tally``. ``base_count`` and ``needed`` are
-    votes; with colleges they are 0 and ``score`` decides. ``ranking`` is None for a for-or-against vote.
+    votes; with colleges they are 0 and ``score`` decides.
     """
 
     at: datetime
@@ -118,7 +95,6 @@ class VoteFigures:
     casting: BallotChoice | None
     recused: tuple[RecusalSnapshot, ...]
     explanation: str
-    ranking: ProposalRanking | None = None
 
     @property
     def difference(self) -> int:
@@ -131,9 +107,7 @@ class VoteFigures:
 
     def to_json(self) -> dict[str, Any]:
         """Serialise the figures, with instants in ISO format and fractions as text."""
-        data = {field.name: getattr(self, field.name) for field in fields(VoteFigures) if field.name != "ranking"}
-        if self.ranking is not None:
-            data["ranking"] = self.ranking.to_json()
+        data = {field.name: getattr(self, field.name) for field in fields(VoteFigures)}
         return data | {
             "at": self.at.isoformat(),
             "opened_at": self.opened_at.isoformat() if self.opened_at else None,
@@ -152,7 +126,7 @@ class VoteFigures:
     def from_json(cls, data: Mapping[str, Any]) -> VoteFigures:
         return cls(
             **{
-                **data,
+                **{field.name: data[field.name] for field in fields(cls)},
                 "at": datetime.fromisoformat(data["at"]),
                 "opened_at": datetime.fromisoformat(data["opened_at"]) if data["opened_at"] else None,
                 "ways": {VoteChannel(channel): ChannelTurnout(**figures) for channel, figures in data["ways"].items()},
@@ -169,7 +143,6 @@ class VoteFigures:
                 "verdict": Verdict(data["verdict"]),
                 "casting": BallotChoice(data["casting"]) if data["casting"] else None,
                 "recused": tuple(RecusalSnapshot(**recusal) for recusal in data["recused"]),
-                "ranking": ProposalRanking.from_json(data["ranking"]) if "ranking" in data else None,
             }
         )
 
@@ -187,7 +160,6 @@ class VoteDecision:
     is_unanimous: bool
     awaits_casting: bool
     by_college: tuple[CollegeSnapshot, ...] = ()
-    ranking: ProposalRanking | None = None
 
 
 def build_majority_decision(outcome: MajorityOutcome) -> VoteDecision:

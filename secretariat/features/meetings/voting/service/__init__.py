@@ -11,7 +11,7 @@ from secretariat.features.meetings.voting.service.resolution_setup import (
 )
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import ResolutionVotingActions
 from secretariat.features.meetings.voting.service.vote_count_entry import CountActions
-from secretariat.features.meetings.voting.service.voting_method_and_ties import VotingMethodActions
+from secretariat.features.meetings.voting.service.voting_method import VotingMethodActions
 
 
 class VotingService(

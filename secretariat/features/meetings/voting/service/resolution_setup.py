@@ -33,7 +33,7 @@ from secretariat.features.meetings.voting.service.base_and_state_checks import (
     VotingNotAllowedError,
     VotingServiceBase,
 )
-from secretariat.features.meetings.voting.service.vote_reset import IMPORTED_OPENLY_MESSAGE, set_resolution_question
+from secretariat.features.meetings.voting.service.vote_reset import IMPORTED_OPENLY_MESSAGE
 
 _EDITABLE_STATES = (ResolutionState.PENDING,)
 _RENUMBERABLE_STATES = frozenset({ResolutionState.PENDING, ResolutionState.WITHDRAWN})
@@ -128,8 +128,6 @@ class ResolutionSetupActions(VotingServiceBase):
                 resolution.part = _resolve_part(meeting, command.part)
             if command.rule is not None:
                 set_majority_rule(resolution, command.rule)
-            if command.question is not None:
-                set_resolution_question(unit, resolution, command.question)
             if command.method is not None:
                 change_vote_procedure(unit, meeting, resolution, command.method)
             _renumber(others)
@@ -329,17 +327,12 @@ def change_vote_procedure(unit: WriteUnit, meeting: Meeting, resolution: Resolut
 def check_vote_procedure(unit: WriteUnit, meeting: Meeting, resolution: Resolution, method: VoteProcedure) -> None:
     """Raise ``UserError`` if a resolution cannot use a voting procedure.
 
-    Electronic voting must be allowed by the statutes (AG-29), a roll call must be for or against, and a vote with known
-    choices cannot become secret.
+    Electronic voting must be allowed by the statutes (AG-29), and a vote with known choices cannot become secret.
     """
     statutes = meeting_queries.load_meeting_statutes(unit.session, meeting)
     allowed = statutes.electronic_vote_allowed and not statutes.advance_for_elections_only
     if method is VoteProcedure.ELECTRONIC and resolution.method is not method and not allowed:
         raise VotingNotAllowedError(N_("The statutes do not allow electronic voting. Choose another procedure."))
-    if method is VoteProcedure.ROLL_CALL and queries.get_current_stage(resolution).tally_keys:
-        raise VoteStateError(
-            N_("A roll call only allows votes for or against. Choose a show of hands or paper ballots.")
-        )
     if method is not VoteProcedure.SECRET or resolution.id is None:
         return
     if queries.load_named_votes(unit.session, resolution.id):

@@ -16,7 +16,6 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Recusal, Resolution
 from secretariat.features.meetings.voting.queries.live_vote_detail import (
-    build_tie_reason,
     compute_vote_end_time,
     find_ballot_box_excess,
     find_excess_votes,
@@ -25,10 +24,10 @@ from secretariat.features.meetings.voting.queries.live_vote_detail import (
 )
 from secretariat.features.meetings.voting.rows import VoteDetail
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VotingMethod
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally, serialize_fraction
 from secretariat.features.meetings.voting.rules.imported_ballots import build_poll_key
-from secretariat.features.meetings.voting.rules.resolution_outcome import find_missing_grades
+from secretariat.features.meetings.voting.rules.resolution_outcome import TIED_VOTE
 from secretariat.features.meetings.voting.rules.result_snapshots import (
     GroupTally,
     RecusalSnapshot,
@@ -44,7 +43,6 @@ from secretariat.features.meetings.voting.service.base_and_state_checks import (
     record_vote_quorum,
 )
 from secretariat.features.meetings.voting.service.election_results import apply_slate_result, check_slate
-from secretariat.features.meetings.voting.service.vote_reset import start_next_round
 from secretariat.features.members.models import Party
 
 _OPEN = (ResolutionState.OPEN,)
@@ -150,8 +148,7 @@ class ResolutionVotingActions(VotingServiceBase):
     ) -> VoteFigures:
         """Close a vote and store its result and figures, which are not recomputed afterwards.
 
-        If ``ranking.staying`` names versions, the vote stays open for a new round between them. Raises
-        ``TooManyVotesError``, ``VoteCountMismatchError``, ``NoCastingVoteError``, ``UnsettledTieError`` or
+        Raises ``TooManyVotesError``, ``VoteCountMismatchError``, ``NoCastingVoteError``, ``UnsettledTieError`` or
         ``NoQuorumError``.
 
         Args:
@@ -161,8 +158,7 @@ class ResolutionVotingActions(VotingServiceBase):
         with self._store.write("") as unit:
             meeting, resolution = self._lock_resolution(unit, resolution_id, *_OPEN, version=version)
             when = at or compute_vote_end_time(unit.session, meeting, resolution, unit.now, self._today(unit))
-            since = _get_round_start(resolution)
-            if since is not None and when < since:
+            if resolution.opened_at is not None and when < resolution.opened_at:
                 raise InvalidVoteTimeError(N_("The vote was not open yet at that time. Correct the time."))
             moment = self._load_quorate_attendance(unit, meeting, resolution.part, when, resolution.agenda_item_id)
             return self._proclaim(unit, meeting, resolution, moment, when, casting, explanation)
@@ -177,7 +173,7 @@ class ResolutionVotingActions(VotingServiceBase):
         casting: BallotChoice | None,
         explanation: str = "",
     ) -> VoteFigures:
-        resolution_id, since = resolution.id, _get_round_start(resolution)
+        resolution_id = resolution.id
         voters = queries.load_electorate(unit.session, meeting, moment, resolution_id=resolution_id)
         counted = queries.load_counts(unit.session, resolution_id)
         tally = sum((count.tally for count in counted), VoteTally())
@@ -195,18 +191,15 @@ class ResolutionVotingActions(VotingServiceBase):
                 )
             )
         chair_choice = queries.find_chair_choice(unit.session, meeting.id, resolution_id, when) or casting
-        decision = queries.compute_resolution_decision(
-            unit.session, meeting, resolution, rule, counted, voters, chair_choice
-        )
+        decision = queries.compute_resolution_decision(unit.session, meeting, rule, counted, voters, chair_choice)
         if decision.awaits_casting:
-            message, values = build_tie_reason(decision)
-            raise UnsettledTieError(message, **values)
+            raise UnsettledTieError(TIED_VOTE)
         is_cast = decision.is_tie and rule.has_casting_vote
         figures = copy_fields(
             VoteFigures,
             decision,
             at=when,
-            opened_at=since,
+            opened_at=resolution.opened_at,
             ways=compute_turnout_by_channel(voters),
             votes_present=voters.votes,
             quorum=record_vote_quorum(unit, meeting, moment.quorum),
@@ -220,10 +213,6 @@ class ResolutionVotingActions(VotingServiceBase):
             ),
             explanation=explanation.strip(),
         )
-        if decision.ranking is not None and decision.ranking.staying:
-            unit.label(N_("Resolution {number}: round closed"), number=resolution.number)
-            start_next_round(unit, resolution, figures)
-            return figures
         label_with_vote_result(unit, resolution, figures)
         resolution.state = ResolutionState.ADOPTED if decision.is_adopted else ResolutionState.REJECTED
         resolution.closed_at, resolution.figures = when, figures.to_json()
@@ -243,8 +232,6 @@ class ResolutionVotingActions(VotingServiceBase):
         excess = find_excess_votes(voters, counted, has_colleges)
         if excess is not None:
             raise TooManyVotesError(excess[0], **excess[1])
-        if (missing_grades := find_missing_grades(queries.get_current_stage(resolution), counted)) is not None:
-            raise VoteCountMismatchError(missing_grades[0], **missing_grades[1])
         marks = queries.load_ballot_marks(unit.session, resolution_id=resolution.id).values()
         missing = find_uncounted_votes(
             voters.votes, sum(count.tally.total for count in counted)
@@ -257,17 +244,12 @@ class ResolutionVotingActions(VotingServiceBase):
 
 
 def label_with_vote_result(unit: WriteUnit, resolution: Resolution, figures: VoteFigures) -> None:
-    """Label the journal entry with a vote's result: text adopted, proposal retained or slate elected."""
+    """Label the journal entry with a vote's result: text adopted or slate elected."""
     if resolution.election_id is not None:
         message = (
             N_("“{title}”: the list is elected") if figures.is_adopted else N_("“{title}”: the list is not elected")
         )
         unit.label(message, title=resolution.title)
-    elif figures.ranking is not None and figures.ranking.retained:
-        is_judged = queries.get_current_stage(resolution).voting_method is VotingMethod.MENTIONS
-        message = N_("Resolution {number}: proposal {letter} selected")
-        message = message if is_judged else N_("Resolution {number}: version {letter} selected")
-        unit.label(message, number=resolution.number, letter=figures.ranking.retained)
     else:
         message = N_("Resolution {number} adopted") if figures.is_adopted else N_("Resolution {number} rejected")
         unit.label(message, number=resolution.number)
@@ -285,8 +267,3 @@ def check_resolution_votable(unit: WriteUnit, meeting: Meeting, resolution: Reso
             number=resolution.number,
         )
     check_slate(unit, resolution)
-
-
-def _get_round_start(resolution: Resolution) -> datetime | None:
-    """Return when the resolution's current round began."""
-    return next((figures.at for figures in reversed(queries.get_earlier_rounds(resolution))), resolution.opened_at)

@@ -53,9 +53,7 @@ class CountActions(VotingServiceBase):
                 for count in command.counts:
                     if count.tally.total and count.college not in weights:
                         raise VoteStateError(N_("This vote is counted by college. Enter the votes of each college."))
-            counts, stage = command.counts, queries.get_current_stage(resolution)
-            for count in counts:
-                stage.check_tally(count.tally)
+            counts = command.counts
             if command.before is not None:
                 current = [
                     count

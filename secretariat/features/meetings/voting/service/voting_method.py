@@ -1,21 +1,16 @@
-"""Change the voting method of a resolution or election, and settle ties between proposals."""
+"""Change the kind of ballot of an election."""
 
 from __future__ import annotations
 
-from random import SystemRandom
-
 from sqlalchemy import select
 
-from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import BallotMark, Election, OnlineBox
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import load_round_ballot_boxes
-from secretariat.features.meetings.voting.queries.live_vote_detail import compute_vote_end_time, load_vote_detail
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, RoundState
-from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, RoundState
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase
 from secretariat.features.meetings.voting.service.election_results import sync_slate_resolution
 from secretariat.features.meetings.voting.service.imported_election_ballots import delete_poll_boxes
@@ -24,30 +19,11 @@ from secretariat.features.meetings.voting.service.vote_reset import (
     VotesAlreadyCountedError,
     clear_resolution_votes,
     has_cast_votes,
-    set_resolution_question,
 )
 
 
-class TieSettlementError(UserError):
-    """Raised when there is no tie to settle, or the choice does not settle it."""
-
-
 class VotingMethodActions(VotingServiceBase):
-    """Change how a resolution or an election is voted on."""
-
-    def set_question(
-        self, resolution_id: int, question: VoteQuestion, *, starts_again: bool = False, version: int | None = None
-    ) -> None:
-        """Change the voting method or the proposals of a pending or open resolution.
-
-        Raises ``ValidationError``, or ``VotesAlreadyCountedError`` if votes would be lost; ``starts_again`` discards
-        them instead.
-        """
-        with self._store.write("") as unit:
-            states = (ResolutionState.PENDING, ResolutionState.OPEN)
-            _meeting, resolution = self._lock_resolution(unit, resolution_id, *states, version=version)
-            unit.label(N_("Voting method of resolution {number} changed"), number=resolution.number)
-            set_resolution_question(unit, resolution, question, starts_again=starts_again)
+    """Change how an election is voted on."""
 
     def set_election_kind(self, election_id: int, kind: ElectionKind, *, starts_again: bool = False) -> None:
         """Change an election's kind of ballot, as long as no round is closed.
@@ -66,31 +42,6 @@ class VotingMethodActions(VotingServiceBase):
                 _discard_election_votes(unit, election, starts_again=starts_again)
                 election.kind = kind
                 sync_slate_resolution(unit, meeting, election)
-
-    def settle_tie(self, resolution_id: int, letter: str = "") -> str:
-        """Record the winner among tied proposals and return its letter; without ``letter``, draw it by lot.
-
-        Raises ``TieSettlementError``.
-        """
-        with self._store.write("") as unit:
-            meeting, resolution = self._lock_resolution(unit, resolution_id, ResolutionState.OPEN)
-            unit.label(N_("Tie on resolution {number} broken"), number=resolution.number)
-            at = compute_vote_end_time(unit.session, meeting, resolution, unit.now, self._today(unit))
-            detail = load_vote_detail(unit.session, meeting, resolution, at=at, today=self._today(unit))
-            decision = detail.decision
-            if decision is None or decision.ranking is None or not decision.awaits_casting:
-                raise TieSettlementError(N_("There is no tie to break in this vote."))
-            if not letter and detail.resolution.rule.has_casting_vote:
-                raise TieSettlementError(
-                    N_("Under the statutes, the chair breaks a tie. Enter the proposal that the chair chooses.")
-                )
-            if letter and letter not in tuple(decision.ranking.level):
-                raise TieSettlementError(
-                    N_("Choose among the tied proposals: {letters}."),
-                    letters=", ".join(decision.ranking.level),
-                )
-            resolution.settled = letter or SystemRandom().choice(decision.ranking.level)
-            return resolution.settled
 
 
 def _discard_election_votes(unit: WriteUnit, election: Election, *, starts_again: bool) -> None:
