@@ -27,7 +27,7 @@ from secretariat.features.meetings.models import MeetingMinutes, Roll, RollLine
 from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
 from secretariat.features.meetings.rules import RollChange
 from secretariat.features.meetings.voting.models import Election, ElectionRound, Resolution
-from secretariat.features.meetings.voting.queries import get_earlier_rounds, load_advance_voter_ids
+from secretariat.features.meetings.voting.queries import load_advance_voter_ids
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, RoundState
 
 _DECIDED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
@@ -163,9 +163,7 @@ def _load_opened_votes(session: Session, meeting_id: int) -> list[_VoteTimes]:
             table=Resolution.__tablename__,
             id=row.id,
             opened_at=row.opened_at,
-            decided_at=row.closed_at
-            if row.state in _DECIDED
-            else max((e.at for e in get_earlier_rounds(row)), default=None),
+            decided_at=row.closed_at if row.state in _DECIDED else None,
             is_open=row.state is ResolutionState.OPEN,
         )
         for row in session.scalars(resolutions)

@@ -202,7 +202,7 @@ def compute_vote_end_time(
         for record in queries.load_count_records(session, resolution.id)
         if record.counted_as not in ADVANCE_CHANNELS
     ]
-    since = next((figures.at for figures in reversed(queries.get_earlier_rounds(resolution))), resolution.opened_at)
+    since = resolution.opened_at
     if since is None or not rows or not _load_departure_times(session, meeting, since, now):
         return now
     table_and_ids = VoteCount.__tablename__, [record.id for record in rows]
