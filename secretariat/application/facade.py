@@ -65,7 +65,6 @@ if TYPE_CHECKING:
     from secretariat.features.privacy.rows import ErasureResult
     from secretariat.features.privacy.service import PrivacyService
     from secretariat.features.reports.service import ReportsService
-    from secretariat.features.reports.year_summary import MemberYearsService
     from secretariat.features.search.service import SearchService
     from secretariat.features.tasks.service import NotesService
 
@@ -275,12 +274,6 @@ class Application:
         from secretariat.features.meetings.minutes.service import MinutesService
 
         return self.service(MinutesService)
-
-    @cached_property
-    def member_years(self) -> MemberYearsService:
-        from secretariat.features.reports.year_summary import MemberYearsService
-
-        return self.service(MemberYearsService)
 
     @cached_property
     def privacy(self) -> PrivacyService:

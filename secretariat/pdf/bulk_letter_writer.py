@@ -44,11 +44,6 @@ _MAX_CACHED_BLOCKS = 500
 
 T = TypeVar("T")
 
-ExtraPageWriter = Callable[[int, int], object]
-"""Callback that writes a page after a letter, given its page number and the total page count."""
-ExtraPagesFactory = Callable[[PdfWriter], Callable[[T], Sequence[ExtraPageWriter]]]
-"""Function that takes the PDF and returns a function giving each recipient's extra page writers."""
-
 
 def write_letters(
     target: Target,
@@ -62,10 +57,9 @@ def write_letters(
     invariant: bool = False,
     pages_of: Callable[[T, int, int], None] | None = None,
     factur_x: bytes = b"",
-    following: ExtraPagesFactory[T] | None = None,
 ) -> tuple[int, ...]:
     """Write each recipient's letter into one PDF and return their page counts. See ``write_series``."""
-    make_writer = partial(_make_letter_writer, head, letter_of, following)
+    make_writer = partial(_make_letter_writer, head, letter_of)
     return write_series(
         target,
         readers,
@@ -86,27 +80,14 @@ def build_letter_pdfs(
     letter_of: Callable[[T], Letter],
     *,
     title: str,
-    following: ExtraPagesFactory[T] | None = None,
 ) -> list[bytes]:
     """Return each recipient's letter as a separate PDF, to attach to an e-mail or to archive."""
-    return build_series_pdfs(
-        readers, partial(_make_letter_writer, head, letter_of, following), title=title, author=head.name
-    )
+    return build_series_pdfs(readers, partial(_make_letter_writer, head, letter_of), title=title, author=head.name)
 
 
-def _make_letter_writer(
-    head: Letterhead, letter_of: Callable[[T], Letter], following: ExtraPagesFactory[T] | None, pdf: PdfWriter
-) -> Callable[[T], int]:
-    pages, extra_pages_of = LetterPageWriter(pdf, head), following(pdf) if following else None
-
-    def write(reader: T) -> int:
-        extra_pages = extra_pages_of(reader) if extra_pages_of else ()
-        letter_pages = pages.write(letter_of(reader), len(extra_pages))
-        for number, page in enumerate(extra_pages, start=letter_pages + 1):
-            page(number, letter_pages + len(extra_pages))
-        return letter_pages + len(extra_pages)
-
-    return write
+def _make_letter_writer(head: Letterhead, letter_of: Callable[[T], Letter], pdf: PdfWriter) -> Callable[[T], int]:
+    pages = LetterPageWriter(pdf, head)
+    return lambda reader: pages.write(letter_of(reader))
 
 
 def build_series_pdfs(
@@ -187,10 +168,11 @@ class _CachedBlock:
 
 
 class LetterPageWriter:
-    """Write an association's letters into a PDF, with ``mark`` in each footer."""
+    """Write an association's letters into a PDF."""
 
-    def __init__(self, pdf: PdfWriter, head: Letterhead, mark: str = "") -> None:
-        self._pdf, self._head, self._mark = pdf, head, mark
+    def __init__(self, pdf: PdfWriter, head: Letterhead) -> None:
+        self._pdf = pdf
+        self._head = head
         self._pieces: dict[tuple[Callable[..., Block], tuple[Hashable, ...]], _CachedBlock] = {}
         self._parts: dict[tuple[Callable[..., None], tuple[Hashable, ...]], SharedDrawing] = {}
         self._layouts: dict[Hashable, tuple[float, list[list[BlockSlice]]]] = {}
@@ -225,7 +207,7 @@ class LetterPageWriter:
 
     def footer(self, page: int, count: int) -> SharedDrawing:
         """Return the shared footer drawing for page ``page`` of ``count``."""
-        return self._get_shared_drawing(draw_footer, page, count, self._mark)
+        return self._get_shared_drawing(draw_footer, page, count)
 
     def _build_blocks(self, letter: Letter) -> list[_CachedBlock]:
         """Return the blocks of the title, the body, the signatures and the reply coupons."""

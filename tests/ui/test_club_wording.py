@@ -102,7 +102,6 @@ def test_no_pdf_uses_a_company_word(club_file: Path, tmp_path: Path) -> None:
     app.dues.mark_paid([debtor.party_id], PaymentMethod.CHEQUE, app.today)
     app.minutes.print_decisions(past.id, tmp_path / "decisions.pdf")
     app.events.write_attendance_sheet(1, tmp_path / "event attendance.pdf")
-    app.member_years.print_pages(tmp_path / "year summaries.pdf")
     app.committees.print_officers(tmp_path / "officers.pdf", app.today)
     slip = app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
     app.minutes.print_ballots(app.voting.elections(coming.id)[0].id, tmp_path / "election ballots.pdf")
@@ -123,7 +122,6 @@ def test_no_pdf_uses_a_company_word(club_file: Path, tmp_path: Path) -> None:
         "ballots": ["resolutions", past.reference, "ballots", "--resolutions", "1"],
         "personal data": ["privacy", "export", "Hugo Aubert"],
         "report": ["report", "--pdf"],
-        "portrait": ["report", "--portrait"],
     }.items():
         target = tmp_path / f"{name}.pdf"
         assert main(["--db", str(club_file), *arguments, str(target)]) == 0

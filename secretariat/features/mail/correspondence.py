@@ -5,7 +5,7 @@ from __future__ import annotations
 import enum
 from abc import ABC, abstractmethod
 from collections import Counter
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
@@ -50,11 +50,10 @@ from secretariat.features.mail.text.template_parser import (
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import Channel, infer_gender
 from secretariat.pdf.atomic_file_output import Target
-from secretariat.pdf.bulk_letter_writer import ExtraPagesFactory, ExtraPageWriter, build_letter_pdfs, write_letters
+from secretariat.pdf.bulk_letter_writer import build_letter_pdfs, write_letters
 from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory
-from secretariat.pdf.writer import PdfWriter
 
 LETTER = "letter"
 """Enclosure key of the letter itself when it is attached to an e-mail."""
@@ -353,9 +352,8 @@ class LetterCorrespondence(Correspondence):
         return add_children_note(self.build_letter(addressee, by_email=False), addressee.family)
 
     def address_envelope(self, group: Sequence[Addressee], keys: Collection[str]) -> list[Addressee]:
-        """Return one addressee if the letters say the same and are followed by no personal page."""
-        has_own_pages = any(enclosure.page and enclosure.key in keys for enclosure in self.enclosures)
-        if len(group) > 1 and not has_own_pages and not any(addressee.document_number for addressee in group):
+        """Return one addressee if the letters say the same."""
+        if len(group) > 1 and not any(addressee.document_number for addressee in group):
             together = address_together(group)
             if len({self.build_letter(addressee, by_email=False) for addressee in together}) == 1:
                 return together[:1]
@@ -379,30 +377,6 @@ class LetterCorrespondence(Correspondence):
             title = _(self.template.label)
             pages = build_letter_pdfs(self.head, addressees, self._build_page, title=title)
             self._prerendered.update(zip((addressee.party_id for addressee in addressees), pages, strict=True))
-
-    def prerender_archive_copies(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
-        """Render and cache the PDFs to archive, each letter followed by any enclosure pages."""
-        if (following := self._build_enclosure_pages(keys)) is None:
-            super().prerender_archive_copies(addressees, keys)
-            return
-        pages = build_letter_pdfs(
-            self.head,
-            addressees,
-            self._build_page,
-            title=_(self.template.label),
-            following=following,
-        )
-        self._prerendered.update(zip((addressee.party_id for addressee in addressees), pages, strict=True))
-
-    def _build_enclosure_pages(self, keys: Collection[str]) -> ExtraPagesFactory[Addressee] | None:
-        """Return a factory of the enclosures drawn as extra pages of the letter, or None if there are none."""
-        factories = [enclosure.page for enclosure in self.enclosures if enclosure.page and enclosure.key in keys]
-
-        def bind_document(document: PdfWriter) -> Callable[[Addressee], list[ExtraPageWriter]]:
-            page_builders = [factory(document) for factory in factories]
-            return lambda reader: [page for build_page in page_builders if (page := build_page(reader.record_id))]
-
-        return bind_document if factories else None
 
     def write_pages(
         self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
@@ -433,7 +407,6 @@ class LetterCorrespondence(Correspondence):
         addressees: Sequence[Addressee],
         progress: Progress | None = None,
         pages_of: Any = None,
-        following: ExtraPagesFactory[Addressee] | None = None,
     ) -> None:
         write_letters(
             target,
@@ -445,7 +418,6 @@ class LetterCorrespondence(Correspondence):
             progress=progress,
             pages_of=pages_of,
             factur_x=self.build_factur_x(addressees[0]) if len(addressees) == 1 else b"",
-            following=following,
         )
 
     def _build_parts(self, addressee: Addressee, values: Mapping[str, Any]) -> tuple[LetterPart, ...]:

@@ -68,14 +68,12 @@ class WriteToMembersRoute(ComposerRoute):
     Attributes:
         kind: Name of the template.
         draft: Key that distinguishes drafts without recipients.
-        enclosing: Key of the enclosure to tick.
         by_email: Use e-mail whatever the members' preferred channel.
     """
 
     party_ids: tuple[int, ...] = ()
     kind: str = "letter"
     draft: str = ""
-    enclosing: str = ""
     by_email: bool = False
 
     @property

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.locale_formatting import format_date
@@ -148,9 +148,7 @@ class Enclosure:
     Attributes:
         detail: Description shown instead of the default one.
         make: Builds the files for a party id, if the correspondence does not generate them itself. They go with e-mails
-            only, unless ``page`` is set.
-        page: Takes the PDF being written and returns a function from a party id to the drawer of the page after that
-            party's letter, or to None.
+            only.
     """
 
     key: str
@@ -161,9 +159,6 @@ class Enclosure:
     is_email_only: bool = False  # not offered when everything goes on paper
     detail: str = ""
     make: Callable[[int], tuple[MailAttachment, ...]] | None = field(default=None, compare=False)
-    page: Callable[[Any], Callable[[int], Callable[[int, int], object] | None]] | None = field(
-        default=None, compare=False
-    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

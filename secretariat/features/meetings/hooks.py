@@ -195,9 +195,10 @@ def _create_demo_statutes(demo: DemoContext) -> None:
 
 @DEMO_STEPS.implement(FEATURE, order=70)
 def _create_older_demo_meetings(demo: DemoContext) -> None:
-    from secretariat.features.meetings.demo.meetings import create_older_meetings
+    from secretariat.features.meetings.demo.meetings import create_older_meetings, prepare_last_assembly
 
     create_older_meetings(demo)
+    prepare_last_assembly(demo)
 
 
 @DEMO_STEPS.implement(FEATURE, order=74)

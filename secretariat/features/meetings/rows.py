@@ -361,7 +361,6 @@ class ConvocationDraft:
     extraordinary: Statutes | None = None
     failed_on: date | None = None  # for a second meeting, the date of the first
     departing: tuple[Addressee, ...] = ()
-    mark: str = ""  # citation of the latest minute book fingerprint
     elections: tuple[AnnouncedElection, ...] = ()
 
 

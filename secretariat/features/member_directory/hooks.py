@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
 from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
@@ -138,12 +137,7 @@ KEY_FIGURES.add(FEATURE, KeyFigureSource("members", _load_members_figure), order
 def _load_letters(app: Application, route: ComposerRoute, added: Mapping[int, str]) -> Correspondence | None:
     if not isinstance(route, WriteToMembersRoute):
         return None
-    letters = app.member_letters.build_letters((*route.party_ids, *added), route.kind, added)
-    enclosures = tuple(
-        replace(enclosure, is_selected=True) if enclosure.key == route.enclosing else enclosure
-        for enclosure in letters.enclosures
-    )
-    return replace(letters, enclosures=enclosures)
+    return app.member_letters.build_letters((*route.party_ids, *added), route.kind, added)
 
 
 @PALETTE_COMMANDS.implement(FEATURE, order=10)

@@ -1,4 +1,4 @@
-"""Produce the annual activity report and each member's yearly summary."""
+"""Produce the annual activity report."""
 
 from secretariat.core.registry import Feature
 from secretariat.core.roles import Permission

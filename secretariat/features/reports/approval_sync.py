@@ -1,4 +1,4 @@
-"""Freeze and approve the activity report when an assembly adopts it."""
+"""Approve the activity report attached to an assembly that adopts it."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from secretariat.features.meetings.voting.rules.enums import ResolutionState
 
 
 def sync_report_approvals(unit: WriteUnit) -> None:
-    """Freeze and approve an activity report when its resolution is adopted.
+    """Approve an attached activity report when its resolution is adopted.
 
     If the adoption is reversed, the report stays frozen but is no longer approved.
     """
@@ -26,32 +26,18 @@ def sync_report_approvals(unit: WriteUnit) -> None:
 
 
 def _sync_approval(unit: WriteUnit, item: MeetingAgendaItem, meeting: Meeting) -> None:
-    from secretariat.features.reports import mutations
     from secretariat.features.reports.queries import draft_and_frozen_reports
-    from secretariat.features.reports.queries.attendance_and_membership_sql import load_held_events, load_year_span
 
     session = unit.session
-    if meeting.kind not in draft_and_frozen_reports.REPORT_MEETING_KINDS:
-        return
-    states = session.scalars(select(Resolution.state).where(Resolution.agenda_item_id == item.id))
-    is_adopted, year = (
-        ResolutionState.ADOPTED in set(states),
-        draft_and_frozen_reports.find_meeting_report_year(session, meeting, item),
-    )
+    year = draft_and_frozen_reports.find_meeting_report_year(session, meeting, item)
     version = draft_and_frozen_reports.find_attached_version(session, meeting, year)
-    if version is None and is_adopted:
-        if not (
-            draft_and_frozen_reports.load_report_versions(session, year)
-            or load_held_events(session, load_year_span(session, year), unit.now)
-        ):
-            return  # no data for that year: the approved report was written elsewhere
-        version = mutations.get_or_create_report_version(unit, year)
-        if mutations.is_outdated_partial_version(unit, version):
-            version = mutations.add_next_version(unit, version)
-        elif version.approved_on is not None:
-            return
-    if version is not None:
-        if version.frozen_at is None:
-            mutations.freeze(unit, version)
-        version.meeting_id, version.approved_on = meeting.id, meeting.held_on if is_adopted else None
-        session.flush()
+    if version is None:
+        return  # The assembly heard a report written elsewhere.
+    states = session.scalars(select(Resolution.state).where(Resolution.agenda_item_id == item.id))
+    document = draft_and_frozen_reports.find_report_document(session, meeting.id)
+    if ResolutionState.ADOPTED not in set(states):
+        version.approved_on = None
+    elif draft_and_frozen_reports.is_version_file(document, version):  # It may have been replaced or removed.
+        version.meeting_id = meeting.id
+        version.approved_on = meeting.held_on
+    session.flush()

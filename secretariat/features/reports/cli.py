@@ -35,7 +35,6 @@ def add_commands(commands: Any) -> None:
     parser.add_argument("--lines", metavar="KEY", help=_("show the details of the figure with this key"))
     parser.add_argument("--pdf", metavar="FILE", help=_("save the report for the assembly"))
     parser.add_argument("--docx", metavar="FILE", help=_("save the report as a Word document"))
-    parser.add_argument("--portrait", metavar="FILE", help=_("save the one-page summary"))
     parser.add_argument("--xlsx", metavar="FILE", help=_("save the figures as a spreadsheet"))
     exclusive_group = parser.add_mutually_exclusive_group()
     exclusive_group.add_argument("--freeze", action="store_true", help=_("freeze the report’s figures and text"))
@@ -50,7 +49,7 @@ def run_report_command(context: CommandContext, arguments: Any) -> None:
     service = context.app.reports
     outputs = [
         (name, check_document_path(target, ending=ending))
-        for name, ending in (("pdf", ".pdf"), ("docx", ".docx"), ("portrait", ".pdf"), ("xlsx", ".xlsx"))
+        for name, ending in (("pdf", ".pdf"), ("docx", ".docx"), ("xlsx", ".xlsx"))
         if (target := getattr(arguments, name))
     ]
     year = arguments.year or service.reporting_year()
@@ -64,7 +63,7 @@ def run_report_command(context: CommandContext, arguments: Any) -> None:
         elif name == "docx":
             service.write_docx(detail.report, target)
         else:
-            (service.write_pdf if name == "pdf" else service.write_portrait)(detail.report, target)
+            service.write_pdf(detail.report, target)
     if arguments.lines:
         _echo_figure_lines(detail, arguments.lines, as_json=arguments.json)
     elif arguments.json:

@@ -1,14 +1,16 @@
-"""Write the activity reports of the demonstrations, and date the one that the last assembly approved."""
+"""Write the activity reports of the demonstrations, and attach one to the last assembly."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import UTC, datetime, time
+from datetime import UTC, datetime, time, timedelta
 from typing import TYPE_CHECKING
 
 from secretariat.demo.context import DemoContext
-from secretariat.demo.event_and_assembly_dates import compute_past_assembly_date, compute_report_year
+from secretariat.demo.event_and_assembly_dates import compute_report_year
+from secretariat.features.meetings.demo.meetings import find_last_assembly
 from secretariat.features.reports.commands import SaveReportChapter
+from secretariat.features.reports.mutations import freeze
 from secretariat.features.reports.queries.attendance_and_membership_sql import load_held_events, load_year_span
 from secretariat.features.reports.queries.draft_and_frozen_reports import load_report_versions
 from secretariat.features.reports.rules import PRESIDENT_CHAPTER
@@ -66,17 +68,19 @@ def write_demo_report(app: Application, year: int, word: str, chapters: Sequence
 
 
 def write_report_to_approve(demo: DemoContext) -> None:
-    write_demo_report(demo.app, compute_report_year(demo.today) - 1, _APPROVED_WORD, _APPROVED_CHAPTERS)
+    """Write the report that the last assembly heard, and attach it a month before that assembly."""
+    app = demo.app
+    year = compute_report_year(demo.today) - 1
+    write_demo_report(app, year, _APPROVED_WORD, _APPROVED_CHAPTERS)
+    assembly = find_last_assembly(app)
+    with app.store.write("") as unit:
+        versions = load_report_versions(unit.session, year)
+        if not versions:
+            return
+        freeze(unit, versions[-1])
+        versions[-1].frozen_at = datetime.combine(assembly.held_on - timedelta(days=30), time(12), UTC)
+    app.reports.attach_to_assembly(year, assembly.id)
 
 
 def write_current_report(demo: DemoContext) -> None:
     write_demo_report(demo.app, compute_report_year(demo.today), _CURRENT_WORD, _CURRENT_CHAPTERS)
-
-
-def backdate_approved_report(demo: DemoContext) -> None:
-    """Date the freezing of the report from the evening of its vote."""
-    held_on = compute_past_assembly_date(demo.profile, demo.today, compute_report_year(demo.today))
-    frozen_at = datetime.combine(held_on, time(19), demo.app.zone).astimezone(UTC)
-    with demo.app.store.write("") as unit:
-        for version in load_report_versions(unit.session, held_on.year - 1):
-            version.frozen_at = frozen_at

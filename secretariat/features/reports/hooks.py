@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import YearReportRoute
-from secretariat.features.dues.hookspecs import CALL_ENCLOSURES
 from secretariat.features.reports import FEATURE
-from secretariat.features.reports.routes import YearPortraitRoute
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -22,10 +20,8 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from secretariat.db.personal_data import PersonalDataSpec
-    from secretariat.db.store import Store
-    from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+    from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
-    from secretariat.features.mail.rows import Enclosure
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
 
@@ -51,13 +47,6 @@ def _before_commit(unit: WriteUnit) -> None:
     sync_report_approvals(unit)
 
 
-@CALL_ENCLOSURES.implement(FEATURE)
-def _build_call_enclosures(store: Store, unit: ReadUnit, year: int, party_ids: Collection[int]) -> Iterable[Enclosure]:
-    from secretariat.features.reports.year_summary import build_dues_call_enclosures
-
-    return build_dues_call_enclosures(store, unit, year, party_ids)
-
-
 def _add_commands(commands: Any) -> None:
     from secretariat.features.reports import cli
 
@@ -67,7 +56,7 @@ def _add_commands(commands: Any) -> None:
 CLI_COMMANDS.add(FEATURE, CliCommands(("report",), _add_commands))
 
 
-@DEMO_STEPS.implement(FEATURE, order=73)  # before the assembly that approves and freezes it
+@DEMO_STEPS.implement(FEATURE, order=73)  # before the assembly that approves it
 def _write_demo_report_to_approve(demo: DemoContext) -> None:
     from secretariat.features.reports.demo import write_report_to_approve
 
@@ -76,9 +65,8 @@ def _write_demo_report_to_approve(demo: DemoContext) -> None:
 
 @DEMO_STEPS.implement(FEATURE, order=76)
 def _finish_demo_reports(demo: DemoContext) -> None:
-    from secretariat.features.reports.demo import backdate_approved_report, write_current_report
+    from secretariat.features.reports.demo import write_current_report
 
-    backdate_approved_report(demo)
     write_current_report(demo)
 
 
@@ -103,11 +91,5 @@ def _list_palette_commands() -> list[PaletteCommand]:
             keywords=N_("activity report yearly figures statistics indicators jobs"),
             icon="table",
             route=YearReportRoute(),
-        ),
-        PaletteCommand(
-            title=N_("One-page summary"),
-            keywords=N_("key figures one page press region network"),
-            icon="file",
-            route=YearPortraitRoute(),
         ),
     ]

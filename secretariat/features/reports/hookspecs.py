@@ -1,20 +1,17 @@
-"""Declare the hooks through which optional features add to the activity report and the members' summaries."""
+"""Declare the hooks through which optional features add to the activity report."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
-from datetime import date
+from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
 from secretariat.core.registry import Hook
 
 if TYPE_CHECKING:
-    from sqlalchemy.orm import Session
-
     from secretariat.core.routes import Route
     from secretariat.features.ledger.rules.periods import AccountingPeriod
     from secretariat.features.reports.queries.figure_builders import FigureSource, ReportContext
-    from secretariat.features.reports.rules import Indicator, ReportCard, TimeGiven
+    from secretariat.features.reports.rules import Indicator, ReportCard
 
 
 class ChapterSource(NamedTuple):
@@ -53,6 +50,3 @@ class ReportContribution(NamedTuple):
 
 REPORT_FIGURES: Hook[Callable[[], ReportContribution]] = Hook()
 """Add figures and chapters to the report. A feature that is off adds none, but still defines frozen figures."""
-
-TIME_GIVEN: Hook[Callable[[Session, date, date], Iterable[TimeGiven]]] = Hook()
-"""List the time given between two dates inclusive, for which each member's yearly summary gives thanks."""

@@ -1,18 +1,17 @@
-"""Define the read-only data of an annual report and of a member's yearly summary."""
+"""Define the read-only data of an annual report."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from datetime import date, datetime
-from decimal import Decimal
+from datetime import date
 from typing import NamedTuple
 
 from secretariat.core.i18n import _
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.indicators import get_indicator
-from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard, TimeGiven
+from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -170,71 +169,3 @@ class ReportDetail:
     @property
     def is_latest(self) -> bool:
         return self.report.number == self.versions[-1][0]
-
-
-class MemberEventVisit(NamedTuple):
-    """Hold one participation; ``kind`` is the event kind key, ``group`` the organising committee.
-
-    ``who`` identifies the person; ``name`` is empty if the person objects to being named.
-    """
-
-    event_id: int
-    title: str
-    on: date
-    kind: str
-    kind_name: str
-    group: str
-    who: int | str
-    name: str
-    price: Decimal
-    guest_price: Decimal
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class OpenEvent:
-    """Hold an upcoming event with free places, in local time; ``words`` is its searchable text."""
-
-    title: str
-    city: str
-    starts_at: datetime
-    body_id: int | None
-    is_by_admission: bool
-    words: str
-    registered: int
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MemberYear:
-    """Hold one member's activity in a year.
-
-    ``is_counted`` means a member on the last day, ``was_seen`` an attendee in any year. ``hours`` omit the names of
-    people who object. ``groups`` are the ids of the committees that the member's people sit on today.
-    """
-
-    party_id: int
-    name: str
-    number: str
-    is_person: bool
-    civility: str
-    is_first_year: bool
-    is_counted: bool
-    was_seen: bool
-    visits: tuple[MemberEventVisit, ...]
-    hours: tuple[TimeGiven, ...]
-    dues: Decimal | None
-    domains: tuple[str, ...]
-    groups: frozenset[int]
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class AllMembersYear:
-    """Hold everybody who was a member during ``span``, in mailing order, as known ``today``.
-
-    ``has_presences`` is whether any attendance was recorded in that span.
-    """
-
-    span: AccountingPeriod
-    today: date
-    has_presences: bool
-    members: tuple[MemberYear, ...]
-    coming: tuple[OpenEvent, ...]

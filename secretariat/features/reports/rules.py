@@ -84,16 +84,6 @@ class SourceLineKind(enum.StrEnum):
     ACTION = "action"
 
 
-class TimeGiven(NamedTuple):
-    """Hold time that a person gave, on behalf of an organisation if any, to the committee named ``body``."""
-
-    person_id: int
-    person: str
-    organisation_id: int | None
-    body: str
-    minutes: int
-
-
 def is_own_chapter(key: str) -> bool:
     """Return whether a chapter was added by the user, as opposed to a standard one."""
     return key.startswith(OWN_CHAPTER_PREFIX)

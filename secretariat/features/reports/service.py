@@ -338,14 +338,6 @@ class ReportsService(BaseService):
             document = _build_document(unit.session, self._store.clock.now(), report)
         write_report_docx(target, document)
 
-    def write_portrait(self, report: AnnualReport, target: Target) -> int:
-        """Write the one-page PDF profile for the press and the region; return the page count."""
-        from secretariat.features.reports.portrait import build_portrait, write_portrait
-
-        with self._store.read() as unit:
-            detail, logo = association.load_association_detail(unit.session), association.load_logo(unit.session)
-        return write_portrait(target, build_portrait(report, detail, logo))
-
     def write_workbook(self, report: AnnualReport, target: Path, progress: Progress | None = None) -> None:
         """Write a workbook with a sheet per card and a sheet of all participations as known today."""
         from secretariat.features.reports.queries.figure_builders import ReportContext, area_name

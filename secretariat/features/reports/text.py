@@ -40,7 +40,6 @@ _CLUB_TEXTS = {
     ReportCard.CATEGORIES.label: N_("Members by rate"),
     ReportCard.DUES.label: N_("Dues collected by rate"),
     ReportCard.NETWORK.label: N_("Activities of the association"),
-    N_("The network in {year}"): N_("The association in {year}"),
     N_("In {year}, the network had {members}"): N_("In {year}, the association had {members}"),
     N_("Participations by a company’s staff are counted while it is a member."): N_(
         "The number of events at which each member was present."

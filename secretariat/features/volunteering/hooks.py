@@ -12,7 +12,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.routes import CommitteeRoute
 from secretariat.features.closing.hookspecs import PERIOD_DETAILS
 from secretariat.features.events.ui.shared.hookspecs import EVENT_ORGANISERS, EventOrganiser
-from secretariat.features.reports.hookspecs import REPORT_FIGURES, TIME_GIVEN, ReportContribution
+from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.features.volunteering import FEATURE
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.hookspecs.database import MODELS
@@ -29,7 +29,6 @@ if TYPE_CHECKING:
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.demo.context import DemoContext
     from secretariat.features.closing.rows import PeriodAccounts
-    from secretariat.features.reports.rules import TimeGiven
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
 
@@ -39,13 +38,6 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.volunteering import models
 
     return [models]
-
-
-@TIME_GIVEN.implement(FEATURE)
-def _list_time_given(session: Session, first_on: date, last_on: date) -> Iterable[TimeGiven]:
-    from secretariat.features.volunteering.report_figures import iter_time_given
-
-    return iter_time_given(session, first_on, last_on)
 
 
 @REPORT_FIGURES.implement(FEATURE)

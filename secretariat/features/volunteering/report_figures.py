@@ -3,9 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import date
-
-from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_
 from secretariat.features.ledger.rules.periods import AccountingPeriod
@@ -21,7 +18,6 @@ from secretariat.features.reports.rules import (
     FigureUnit,
     Indicator,
     ReportCard,
-    TimeGiven,
 )
 from secretariat.features.volunteering.queries import load_hours_between
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
@@ -38,14 +34,6 @@ def count_hours(context: ReportContext, span: AccountingPeriod) -> Iterator[Coun
     ]
     if valued:
         yield build_sum_figure("worth", valued)
-
-
-def iter_time_given(session: Session, first_on: date, last_on: date) -> Iterator[TimeGiven]:
-    """Yield the hours of a period for the members' yearly summaries."""
-    return (
-        TimeGiven(row.person_id, row.person, row.organisation_id, row.body, row.minutes)
-        for row in load_hours_between(session, first_on, last_on)
-    )
 
 
 REPORT_CONTRIBUTION = ReportContribution(

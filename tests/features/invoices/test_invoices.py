@@ -362,7 +362,6 @@ def test_the_card_that_goes_with_a_letter_is_the_readers_own(app: Application, m
     letters = app.member_letters.build_letters(list(members.values()))
     assert [(enclosure.label, enclosure.is_selected) for enclosure in letters.enclosures][1:] == [
         ("Carte d’adhérent 2027", False),
-        ("Votre année avec nous", False),
     ]
     for recipient in letters.addressees:
         (card,) = letters.build_attachments(recipient, ["card"])

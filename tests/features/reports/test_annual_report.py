@@ -355,23 +355,29 @@ def adopt(app: Application, clock: FixedClock, firms: list[int], meeting: int, o
     app.voting.proclaim(resolution)
 
 
-@pytest.mark.parametrize("is_joined", [False, True])
-def test_the_vote_of_the_assembly_freezes_what_it_heard(
-    app: Application, clock: FixedClock, firms: list[int], is_joined: bool
-) -> None:
+def test_the_assembly_approves_the_attached_version(app: Application, clock: FixedClock, firms: list[int]) -> None:
     meeting = app.meetings.save_meeting(build_assembly())
-    if is_joined:
-        app.reports.attach_to_assembly(2026, meeting)
-        app.reports.start_new_version(2026)
+    app.reports.attach_to_assembly(2026, meeting)
+    app.reports.start_new_version(2026)
     adopt(app, clock, firms, meeting)
     approved = app.reports.report(2026, number=1)
-    assert (approved.approved_on, approved.frozen_on) == (date(2027, 6, 17), date(2027, 6, 1 if is_joined else 17))
-    assert app.reports.report(2026).number == 1 + is_joined
+    assert (approved.approved_on, approved.frozen_on) == (date(2027, 6, 17), date(2027, 6, 1))
+    assert app.reports.report(2026, number=2).approved_on is None
     hold(app, date(2026, 4, 4), [person("Ana", firms[0])])
     assert app.reports.report(2026, number=1) == approved
-    if not is_joined:
-        with pytest.raises(UserError, match="déjà approuvée"):
-            app.reports.attach_to_assembly(2026, meeting)
+
+
+@pytest.mark.parametrize("was_removed", [False, True])
+def test_a_report_that_is_not_attached_is_not_approved(
+    app: Application, clock: FixedClock, firms: list[int], was_removed: bool
+) -> None:
+    meeting = app.meetings.save_meeting(build_assembly())
+    if was_removed:
+        app.reports.attach_to_assembly(2026, meeting)
+        app.meetings.remove_document(app.meetings.detail(meeting).documents[0].id)
+    adopt(app, clock, firms, meeting)
+    report = app.reports.report(2026)
+    assert (report.approved_on, report.frozen_on is not None) == (None, was_removed)
 
 
 @pytest.mark.parametrize("is_other_joined", [False, True])
@@ -380,10 +386,12 @@ def test_an_assembly_that_hears_the_running_year_approves_no_other(
 ) -> None:
     meeting = app.meetings.save_meeting(build_assembly())
     hold(app, date(2027, 4, 4), [person("Ana", firms[0])])
-    if is_other_joined:
-        app.reports.attach_to_assembly(2026, meeting)
+    app.reports.attach_to_assembly(2026 if is_other_joined else 2027, meeting)
     adopt(app, clock, firms, meeting, "2027")
-    assert [app.reports.report(year).approved_on for year in (2026, 2027)] == [None, date(2027, 6, 17)]
+    assert [app.reports.report(year).approved_on for year in (2026, 2027)] == [
+        None,
+        None if is_other_joined else date(2027, 6, 17),
+    ]
     assert app.reports.reporting_year(meeting) == 2027
 
 
@@ -430,15 +438,6 @@ def test_the_paper_names_firms_only_when_ticked_and_never_a_person(app: Applicat
     ]
 
 
-def test_the_portrait_is_one_page_however_much_there_is_to_say(app: Application) -> None:
-    (firm,) = create_with_members(app, {"domains": ("Audit",)}, purpose="Réunir les entreprises du numérique. " * 50)
-    hold(app, date(2026, 3, 5), [person("Ana", firm)])
-    app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.MEMBERS, text="Un réseau. " * 50))
-    assert app.reports.write_portrait(app.reports.report(2026), pdf := io.BytesIO()) == 1
-    assert "Le réseau en 2026" in extract_pdf_text(pdf.getvalue())
-    assert read_tagged_elements(pdf.getvalue())
-
-
 def test_the_workbook_has_numbers_days_and_a_row_for_each_participation(
     app: Application, firms: list[int], tmp_path: Path
 ) -> None:
@@ -467,10 +466,14 @@ def test_a_part_of_a_year_is_never_taken_for_the_year(app: Application, clock: F
     meeting = app.meetings.save_meeting(build_assembly())
     with pytest.raises(UserError, match="Créer une nouvelle version"):
         app.reports.attach_to_assembly(2026, meeting)
+    app.reports.start_new_version(2026)
+    app.reports.attach_to_assembly(2026, meeting)
     adopt(app, clock, firms, meeting)
     part, whole = app.reports.report(2026, number=1), app.reports.report(2026)
     assert [(report.value("events"), report.meeting_id) for report in (part, whole)] == [(1, None), (2, meeting)]
     assert whole.approved_on == date(2027, 6, 17)
+    with pytest.raises(UserError, match="déjà approuvée"):
+        app.reports.attach_to_assembly(2026, meeting)
 
 
 def test_a_report_tells_where_last_year_is_no_longer_what_was_frozen(app: Application, firms: list[int]) -> None:
@@ -532,9 +535,8 @@ def test_a_new_file_has_no_figure_for_earlier_years(app: Application, joined_on:
     create_with_members(app, {"joined_on": joined_on, "headcount": 12, "headcount_on": TODAY}, entered_on=TODAY)
     report = app.reports.report(2026)
     assert report.figures == ()
-    for write in (app.reports.write_pdf, app.reports.write_portrait):
-        assert write(report, pdf := io.BytesIO()) == 1
-        assert "Il n’y a aucun chiffre pour 2026." in extract_pdf_text(pdf.getvalue())
+    assert app.reports.write_pdf(report, pdf := io.BytesIO()) == 1
+    assert "Il n’y a aucun chiffre pour 2026." in extract_pdf_text(pdf.getvalue())
     app.reports.write_workbook(report, tmp_path / "bilan.xlsx")
     assert CalamineWorkbook.from_path(tmp_path / "bilan.xlsx").sheet_names == ["Données", "Commentaires"]
     with pytest.raises(UserError, match="aucun chiffre"):

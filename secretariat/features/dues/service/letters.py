@@ -30,7 +30,7 @@ from secretariat.features.dues.documents.letters import (
     ReminderLetters,
     RenewalLetters,
 )
-from secretariat.features.dues.hookspecs import CALL_ENCLOSURES, NEXT_VOTES
+from secretariat.features.dues.hookspecs import NEXT_VOTES
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import select_payments_of_dues
 from secretariat.features.dues.queries.declared_headcounts import load_headcount_detail
@@ -121,19 +121,8 @@ class DuesLettersService(LetterServiceBase):
                 return _find_call_exclusion(debtor, previous.get(party_id), called[party_id])
 
             previous = load_previous_messages(session, DUES_CALL.name, Campaign.__tablename__, campaign.id, on)
-            enclosures = [
-                enclosure
-                for build in CALL_ENCLOSURES.enabled(association_queries.load_enabled_features(session))
-                for enclosure in build(self._store, unit, year, called)
-            ]
             return DuesCallLetters(
-                **self._load_letter_fields(
-                    unit,
-                    DUES_CALL,
-                    [debtor.reader for debtor in recipients],
-                    with_bank=True,
-                    annexes=enclosures,
-                ),
+                **self._load_letter_fields(unit, DUES_CALL, [debtor.reader for debtor in recipients], with_bank=True),
                 title=_("Request for {year} dues", year=campaign.label or str(year)),
                 about_table=Campaign.__tablename__,
                 about_id=campaign.id,

@@ -33,6 +33,7 @@ from secretariat.features.meetings.demo.simulation import (
     simulate_board_meeting,
     simulate_older_assembly,
 )
+from secretariat.features.meetings.rows import MeetingRow
 
 _MAX_MEMBERS_FOR_QUORUM = 240  # above this, the assembly is a second call, which needs no quorum
 _BOARD_MEETING_COUNT, _LAST_SEALED_RANK = 4, 2
@@ -51,14 +52,14 @@ def create_older_meetings(demo: DemoContext) -> None:
     _record_boards(app, demo.random, board, address, [day for day in _list_quarterly_dates(demo) if day < held_on])
 
 
-def create_latest_meetings(demo: DemoContext) -> None:
-    """Create the last assembly and the board meetings since then, with their minutes, then the upcoming meetings."""
-    app, profile, today, board, address = demo.app, demo.profile, demo.today, demo.board, _build_address(demo)
-    random, coming_on = demo.random, compute_next_assembly_date(today)
-    held_on = compute_past_assembly_date(profile, today, compute_report_year(today))
-    president = board.people[0].name
+def prepare_last_assembly(demo: DemoContext) -> None:
+    """Create the last assembly as a draft, to which other features may attach documents."""
+    app = demo.app
+    held_on = compute_past_assembly_date(demo.profile, demo.today, compute_report_year(demo.today))
     rank = 1 if demo.member_count <= _MAX_MEMBERS_FOR_QUORUM else 2
-    past = _create_meeting(app, _build_assembly(board, address, held_on, president, rank))
+    past = _create_meeting(
+        app, _build_assembly(demo.board, _build_address(demo), held_on, demo.board.people[0].name, rank)
+    )
     for title in (f"Comptes {held_on.year - 1}", "Rapport du commissaire aux comptes"):
         app.meetings.save_document(
             SaveDocument(
@@ -68,6 +69,22 @@ def create_latest_meetings(demo: DemoContext) -> None:
                 file_name=f"{title}.pdf",
             )
         )
+
+
+def find_last_assembly(app: Application) -> MeetingRow:
+    """Return the latest ordinary assembly created so far."""
+    return max(
+        (row for row in app.meetings.meetings() if row.kind is MeetingKind.ORDINARY), key=lambda row: row.held_on
+    )
+
+
+def create_latest_meetings(demo: DemoContext) -> None:
+    """Hold the last assembly and the board meetings since then, with their minutes, and plan the next meetings."""
+    app, profile, today, board, address = demo.app, demo.profile, demo.today, demo.board, _build_address(demo)
+    random, coming_on = demo.random, compute_next_assembly_date(today)
+    held_on = compute_past_assembly_date(profile, today, compute_report_year(today))
+    president = board.people[0].name
+    past = LiveMeetingSimulator(app=app, meeting_id=find_last_assembly(app).id, held_on=held_on, zone=app.zone)
     simulate_assembly(past, random, board, held_on - timedelta(days=22))
     appoint_bureau_and_co_opt(app, board, today, held_on)
     _record_boards(app, random, board, address, [day for day in _list_quarterly_dates(demo) if day > held_on])

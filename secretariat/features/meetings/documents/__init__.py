@@ -182,7 +182,6 @@ class ConvocationBuilder:
                 if signatory.is_default
             ),
             participation=self._build_participation(neutral),
-            mark=_("Verification code of our minutes: {mark}", mark=draft.mark) if draft.mark else "",
         )
         if meeting.is_informal:
             dated = content.place_and_date if draft.association.city else format_date(draft.issued_on)
@@ -192,7 +191,6 @@ class ConvocationBuilder:
                 subtitle=subtitle,
                 place_and_date=dated,
                 case_line="",
-                mark="",
                 has_reply_page=False,
             )
         if not self._allows_proxies or meeting.statutes.guardian_votes:

@@ -82,7 +82,7 @@ class _ConvocationWriter:
 
     def __init__(self, pdf: PdfWriter, convocation: Convocation) -> None:
         self._pdf, self._convocation = pdf, convocation
-        self._letters = LetterPageWriter(pdf, convocation.letterhead, convocation.mark)
+        self._letters = LetterPageWriter(pdf, convocation.letterhead)
         self._proxy = ProxyPages(pdf, convocation.letterhead, convocation.participation, convocation.title)
 
     @cached_property

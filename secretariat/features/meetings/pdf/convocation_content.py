@@ -28,7 +28,6 @@ class Convocation:
     subtitle: str = ""
     case_line: str = ""
     notices: tuple[str, ...] = ()
-    mark: str = ""  # a line at the foot of each page, such as a fingerprint
     without_proxy: Convocation | None = None
     has_reply_page: bool = True
 

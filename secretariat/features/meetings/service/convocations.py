@@ -99,7 +99,6 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
 
     def convocation_draft(self, meeting_id: int, *, with_candidates: bool = False) -> ConvocationDraft:
         """Load the data for a meeting's convocations: recipients, voting rights, addresses and templates."""
-        from secretariat.features.meetings.minute_book.queries import load_latest_citation
         from secretariat.features.meetings.voting.queries.elections import load_announced_elections
 
         with self._store.read() as unit:
@@ -133,7 +132,6 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                 issued_on=detail.today,
                 actor=self._store.person,
                 stamp=queries.compute_convocation_digest(detail),
-                mark=load_latest_citation(unit.session),
                 elections=load_announced_elections(unit.session, meeting_id),
             )
 

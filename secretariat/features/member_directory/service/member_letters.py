@@ -48,7 +48,6 @@ from secretariat.features.members.rules import ContactRoleKind
 from secretariat.features.members.rules.extra_fields import format_extra_value
 from secretariat.features.privacy.documents import build_dossier_json, build_dossier_pdf
 from secretariat.features.privacy.rows import PersonalDataDossier
-from secretariat.features.reports.year_summary import build_year_summary_enclosure
 
 DATA_PDF_KEY, DATA_JSON_KEY = "data", "portable"
 """Enclosure keys of a recipient's personal data, as a document and in machine-readable form."""
@@ -211,7 +210,6 @@ class MemberLettersService(LetterServiceBase):
             frame = self._load_letter_fields(
                 unit, template, recipients.values(), attach_letter=template == CERTIFICATE, with_card=True
             )
-            frame["enclosures"] += (build_year_summary_enclosure(self._store, recipients),)
             letters = MemberLetters(
                 **frame | answer,
                 title=_(template.label),

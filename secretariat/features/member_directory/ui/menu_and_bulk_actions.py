@@ -190,8 +190,6 @@ class MemberActions(QObject):
         menu.addSeparator()
         add_action(_("Print card…"), "card", lambda: self.make_cards((row,)))
         add_action(_("Print label…"), "tag", lambda: self.make_labels((row,)))
-        if row.state not in (State.PROSPECT, State.CANDIDATE):
-            add_action(_("Your year with us"), "file", lambda: self.show_annual_summary(row))
         add_action(_("Personal data…"), "lock", lambda: self.page.context.go_to(PersonalDataRoute(row.id)))
         menu.addSeparator()
         if self._filtering.is_archived:
@@ -218,12 +216,6 @@ class MemberActions(QObject):
                 death_menu.addAction(name, partial(open_death_dialog, page, contact.id)).setData(
                     _("death deceased died")
                 )
-
-    def show_annual_summary(self, row: MemberRow) -> None:
-        """Open the member's « Your year with us » summary."""
-        from secretariat.features.member_directory.ui.annual_summary_preview import open_annual_summary
-
-        open_annual_summary(self.page.context, self.page, row.id, row.name)
 
     # Changing
 

@@ -241,6 +241,13 @@ def find_report_document(session: Session, meeting_id: int) -> MeetingDocument |
     )
 
 
+def is_version_file(document: MeetingDocument | None, version: ReportVersion) -> bool:
+    """Return whether a meeting's document holds the PDF of a frozen report version."""
+    if document is None or not document.digest or version.first_on is None:
+        return False
+    return document.file_name == f"{format_report_version_name(version.first_on, version.number)}.pdf"
+
+
 def find_next_report_assembly(session: Session, today: date) -> ReportAssembly | None:
     """Return the next ordinary or mixed assembly with the status of its report, or None."""
     query = select(Meeting).where(Meeting.kind.in_(REPORT_MEETING_KINDS), Meeting.state.not_in(ENDED_MEETING_STATES))
@@ -253,11 +260,7 @@ def load_report_assembly(session: Session, meeting: Meeting) -> ReportAssembly:
     year = find_meeting_report_year(session, meeting)
     version, document = find_attached_version(session, meeting, year), find_report_document(session, meeting.id)
     attached = document.file_name if document is not None and document.digest else ""
-    is_generated = bool(
-        version
-        and version.first_on
-        and attached == f"{format_report_version_name(version.first_on, version.number)}.pdf"
-    )
+    is_generated = version is not None and is_version_file(document, version)
     return ReportAssembly(
         id=meeting.id,
         held_on=meeting.held_on,

@@ -1,1 +1,1 @@
-"""Show the annual report and members' yearly summaries."""
+"""Show the annual report."""

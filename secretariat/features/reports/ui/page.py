@@ -14,13 +14,12 @@ from PySide6.QtWidgets import QApplication, QMenu, QPushButton, QWidget
 from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route, YearReportRoute
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.reports import text as reports_text
-from secretariat.features.reports.routes import YearPortraitRoute
 from secretariat.features.reports.rows import AnnualReport, ReportAssembly, ReportDetail
 from secretariat.features.reports.text import has_outdated_numbers
 from secretariat.features.reports.ui.chapter_editor import ReportChapterEditor
@@ -203,13 +202,11 @@ class ReportPage(Page):
     # Page interface called by the window
 
     def go_to(self, route: Route) -> None:
-        """Show the report of the route's year, then its portrait if the route asks for it."""
+        """Show the report of the route's year."""
         if isinstance(route, YearReportRoute):
             self.show_year(route.year, meeting_id=route.meeting_id)
             self.head.views.choose(TEXT_VIEW)
             self.editor.chapter_list.setFocus()
-            if isinstance(route, YearPortraitRoute):
-                self._live.call_when_loaded(self.show_portrait)
 
     def activate(self) -> None:
         """Give the focus back to the page's last focused widget, or to the start of the view."""
@@ -347,25 +344,10 @@ class ReportPage(Page):
             )
         return menu
 
-    def show_member_pages(self, report: AnnualReport) -> None:
-        """Preview every member's « Votre année avec nous » page, in envelope order."""
-        service, title = self.context.opened.member_years, _("Your year with us")
-        preview_print(
-            self.context,
-            self,
-            lambda target, progress: service.print_pages(target, report.year, progress=progress),
-            title=title,
-            file_name=f"{title} {report.label}.pdf",
-            progress_title=_("A personal summary for each member"),
-        )
-
     def build_more_menu(self, detail: ReportDetail) -> QMenu:
-        """Build the menu of other documents, report options, freezing and new versions."""
+        """Build the menu of report options, freezing and new versions."""
         menu, report, service = PlainMenu(self), detail.report, self.context.opened.reports
         year, is_draft = report.year, report.frozen_on is None
-        menu.addAction(_("One-page summary for your partners"), self.show_portrait)
-        menu.addAction(_("A personal summary for each member"), lambda: self.show_member_pages(report))
-        menu.addSeparator()
         options = (
             ("names_firms", _("Name the most active companies in the PDF")),
             ("counts_managers", _("Count one job for a member without employees")),
@@ -446,12 +428,13 @@ class ReportPage(Page):
             read = partial(service.report, report.year, compared_year=report.compared_year, number=report.number)
             act(self.context, lambda _progress: read(), on_done=call, owner=self)
 
-    def _preview(self, write: Callable[[AnnualReport, Path], object], name: str, report: AnnualReport) -> None:
-        name = name or reports_text.format_report_file_name(report)
+    def _preview(self, report: AnnualReport) -> None:
+        name = reports_text.format_report_file_name(report)
+        service = self.context.opened.reports
         preview_print(
             self.context,
             self,
-            lambda target, _progress: write(report, target),
+            lambda target, _progress: service.write_pdf(report, target),
             title=name.removesuffix(".pdf"),
             file_name=name,
             progress_title=_("Creating the report"),
@@ -459,14 +442,7 @@ class ReportPage(Page):
 
     def show_pdf(self) -> None:
         """Open the print preview of the full report."""
-        self._with_reloaded_report(partial(self._preview, self.context.opened.reports.write_pdf, ""))
-
-    def show_portrait(self) -> None:
-        """Open the print preview of the one-page summary for the press and the region."""
-        if self.detail is not None:
-            report = self.detail.report
-            name = reports_text.translate_for_report(report, N_("The network in {year}"), year=report.label) + ".pdf"
-            self._with_reloaded_report(partial(self._preview, self.context.opened.reports.write_portrait, name))
+        self._with_reloaded_report(self._preview)
 
     def write_docx(self) -> None:
         """Ask for a file, then export the report for Word."""

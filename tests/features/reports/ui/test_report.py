@@ -146,7 +146,7 @@ def test_its_papers_are_shown_and_those_who_never_came_are_written_to(
 ) -> None:
     opened.context.ask_save = lambda *_args: tmp_path / "bilan.xlsx"
     page.head.excel.click()
-    page.show_portrait()
+    page.show_pdf()
     settle(opened)
     preview_shown().reject()
     assert (tmp_path / "bilan.xlsx").is_file()

@@ -1,16 +1,14 @@
-"""Through the window: hours noted in one click, the page of a member's year, the ties between voters."""
+"""Through the window: hours noted in one click, the ties between voters."""
 
 from __future__ import annotations
 
 from typing import Any
 
 import pytest
-from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton
+from PySide6.QtWidgets import QApplication, QLabel, QMenu
 
-from secretariat.core.routes import MembersRoute, YearReportRoute
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.related_members.ui import RelatedVotersDialog
-from secretariat.features.reports.year_summary import YEAR_SUMMARY_KEY
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.features.volunteering.service import VolunteeringService
 from secretariat.ui.shell.main_window import MainWindow
@@ -54,27 +52,6 @@ def test_one_click_notes_the_hours_that_presences_give_and_the_annex_tells_them(
     hands.click(hours.documents_button)
     choose(opened, QApplication.activePopupWidget(), "Annexe")
     assert "864000" in texts(preview_shown()._content)[0]
-    preview_shown().reject()
-
-
-def test_the_page_of_a_member_opens_from_its_menu_and_goes_with_a_letter(
-    opened: MainWindow, hands: SimulatedUser
-) -> None:
-    page = page_at(opened, MembersRoute())
-    row = next(member for member in page.view.shown_rows() if member.state == "active")
-    choose(opened, page.actions_.build_menu([row]), "Votre année")
-    (text,) = texts(preview_shown()._content)
-    assert f"{row.name}, votre" in flat(text)
-    hands.click(next(widget for widget in preview_shown().findChildren(QPushButton) if widget.text() == "Écrire"))
-    settle(opened)
-    composer: Any = opened.current_page()
-    assert YEAR_SUMMARY_KEY in composer.options.enclosure_keys()
-
-
-def test_the_report_gives_one_page_for_each_of_its_members(opened: MainWindow) -> None:
-    page = page_at(opened, YearReportRoute(get_app(opened).today.year - 1))
-    choose(opened, page.build_more_menu(page.detail), "Bilan personnel de chaque adhérent")
-    assert len(texts(preview_shown()._content)) == page.detail.report.value("members")
     preview_shown().reject()
 
 

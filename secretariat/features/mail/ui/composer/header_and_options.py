@@ -195,7 +195,7 @@ class ComposerOptionsPanel(QFrame):
             detail = enclosure.detail or (
                 _("Personalised for each recipient") if enclosure.is_personal else _("The same file for all")
             )
-            is_email_only = enclosure.is_email_only or (enclosure.make and not enclosure.page)
+            is_email_only = enclosure.is_email_only or enclosure.make
             note = label(_("{whose}, by e-mail", whose=detail) if is_email_only else detail, "small", wrap=True)
             if not enclosure.is_printed:
                 note = label(_("Attached to e-mails only (only PDFs are printed)"), "small", tone="warn", wrap=True)
