@@ -147,7 +147,6 @@ UNTOUCHED = {
     "privacy years",
     "scales",
     "attend",
-    "register",
     "seals",
     "minutes",
     "signed minutes",

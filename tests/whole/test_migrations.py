@@ -32,6 +32,7 @@ from secretariat.features.members.models import Party
 from secretariat.features.members.rules import Channel, PartyKind
 from tests.helpers.encrypted_files import FILE_KINDS, copy_as, encrypt_file
 from tests.helpers.revisions import FORMER_TABLES, close_old_store, create_at_revision, open_old_store
+from tests.helpers.services.meetings_sample import list_convocations
 from tests.helpers.whole.migrations import _insert
 
 # What made files is never edited: a change is a new script. Add a script here once it has made files.
@@ -346,7 +347,7 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
     close_old_store(store)
     monkeypatch.undo()
     application = Application(Store.open(target, workstation="here"))
-    rows = sorted(application.meetings.convocation_log(1), key=lambda row: row.id)
+    rows = sorted(list_convocations(application, 1), key=lambda row: row.id)
     assert {(row.name, row.address, row.digest, row.issued_at) for row in rows} == {
         ("Abeille", "rue Haute", "d", created_at)
     }

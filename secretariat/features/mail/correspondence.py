@@ -209,10 +209,6 @@ class Correspondence(ABC):
         """Render the documents of the next few hundred addressees together, which is much faster."""
         return
 
-    def prerender_archive_copies(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
-        """Render together the individual copies of paper letters that are about to be archived."""
-        self.prerender_attachments(addressees, {self.letter_key})
-
     def build_email_letter(self, group: Sequence[Addressee]) -> Letter:
         """Build the one e-mail of a group from ``group_addressees``. Raises as ``build_letter`` does."""
         addressees = address_together(group)
@@ -223,7 +219,7 @@ class Correspondence(ABC):
             letter = replace(letter, subject=f"{self.mailing_title} – {format_list([name for name, _text in letters])}")
         return add_children_note(letter, addressees[0].family)
 
-    def address_envelope(self, group: Sequence[Addressee], keys: Collection[str]) -> list[Addressee]:
+    def address_envelope(self, group: Sequence[Addressee]) -> list[Addressee]:
         """Return the addressees of the letters in one envelope: one if it serves them all, else one for each."""
         lines = address_together(group)[0].address_lines
         return [replace(addressee, address_lines=lines) for addressee in group] if len(group) > 1 else list(group)
@@ -351,13 +347,13 @@ class LetterCorrespondence(Correspondence):
     def _build_page(self, addressee: Addressee) -> Letter:
         return add_children_note(self.build_letter(addressee, by_email=False), addressee.family)
 
-    def address_envelope(self, group: Sequence[Addressee], keys: Collection[str]) -> list[Addressee]:
+    def address_envelope(self, group: Sequence[Addressee]) -> list[Addressee]:
         """Return one addressee if the letters say the same."""
         if len(group) > 1 and not any(addressee.document_number for addressee in group):
             together = address_together(group)
             if len({self.build_letter(addressee, by_email=False) for addressee in together}) == 1:
                 return together[:1]
-        return super().address_envelope(group, keys)
+        return super().address_envelope(group)
 
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Return the addressee's letter as a PDF attachment, if ``keys`` selects it."""
@@ -388,7 +384,7 @@ class LetterCorrespondence(Correspondence):
         printed: list[Addressee] = []
         enclosures: list[list[tuple[str, bytes]]] = []
         for rank, group in enumerate(group_addressees(addressees), start=1):
-            letters = number_envelope_letters(self.address_envelope(group, keys), rank)
+            letters = number_envelope_letters(self.address_envelope(group), rank)
             printed += letters
             if printed_keys:
                 files = (file for addressee in group for file in self.build_attachments(addressee, printed_keys))
@@ -396,7 +392,7 @@ class LetterCorrespondence(Correspondence):
                 enclosures.append([*dict.fromkeys((file.name, file.content) for file in files if is_pdf(file.content))])
         write_with_enclosures(
             target,
-            lambda file, pages_of: self._write(file, printed, progress, pages_of, self._build_enclosure_pages(keys)),
+            lambda file, pages_of: self._write(file, printed, progress, pages_of),
             enclosures,
             on_recto=self.stationery.association.letters_on_recto,
         )

@@ -69,8 +69,10 @@ class MailMerge:
         envelopes = group_addressees(self._select_recipients(_PRINTED_CHANNELS))
         for start in range(0, len(envelopes), _BATCH_SIZE):
             batch = envelopes[start : start + _BATCH_SIZE]
-            contents = [self.text.address_envelope(group, self.enclosures) for group in batch]
-            self.text.prerender_archive_copies([letter for letters in contents for letter in letters], self.enclosures)
+            contents = [self.text.address_envelope(group) for group in batch]
+            self.text.prerender_attachments(
+                [letter for letters in contents for letter in letters], {self.text.letter_key}
+            )
             for group, letters in zip(batch, contents, strict=True):
                 # If one letter serves the whole group, each member's record gets a copy of it.
                 copies = cycle([self._build_printed_letter(letter) for letter in letters])

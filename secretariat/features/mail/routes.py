@@ -51,11 +51,6 @@ class ComposerRoute(Route):
         """Return the ids of the members, payments, etc. that set this letter's draft apart from others."""
         return ()
 
-    @property
-    def preselected_ids(self) -> tuple[int, ...]:
-        """Return the party ids of the recipients to tick; empty means all."""
-        return ()
-
     def with_kind(self, kind: str) -> ComposerRoute:
         """Return the route to the same recipients with another template, for routes that offer several."""
         return self

@@ -16,7 +16,6 @@ class MeetingStep(enum.StrEnum):
     PREPARE = "prepare"
     CONVENE = "convene"
     SECOND = "second"
-    REGISTER = "register"
     ROLL = "roll"
     PROXIES = "proxies"
     SITTING = "sitting"
@@ -98,15 +97,6 @@ class SendConvocationRoute(ComposerRoute):
 
     meeting_id: int
     is_erratum: bool = False
-    party_ids: tuple[int, ...] = ()
-
-    @property
-    def record_ids(self) -> tuple[int, ...]:
-        return self.party_ids
-
-    @property
-    def preselected_ids(self) -> tuple[int, ...]:
-        return self.party_ids
 
 
 @dataclass(frozen=True)

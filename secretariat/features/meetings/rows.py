@@ -13,7 +13,6 @@ from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rows import AssociationDetail, SignatoryRow
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.features.mail.rows import Addressee
-from secretariat.features.mail.rules import MANUAL_SEND_STATES, MessageState
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.rules import (
     AssemblyPart,
@@ -188,6 +187,16 @@ class ConvocationProgress:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ConvocationMailing:
+    """Identify a mailing of convocations in the outbox, which keeps the proof of sending (AG-9)."""
+
+    id: int
+    created_at: datetime
+    is_erratum: bool
+    has_unsent: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingDetail:
     """Hold the full detail of a meeting; ``statutes`` is its own snapshot once convened.
 
@@ -238,6 +247,7 @@ class MeetingDetail:
     first_meeting_id: int | None = None
     to_send_count: int = 0
     sending_progress: ConvocationProgress | None = None
+    mailings: tuple[ConvocationMailing, ...] = ()  # oldest first
     last_sent_on: date | None = None
     unconvened: tuple[str, ...] = ()
     has_short_minutes: bool = False
@@ -362,31 +372,6 @@ class ConvocationDraft:
     failed_on: date | None = None  # for a second meeting, the date of the first
     departing: tuple[Addressee, ...] = ()
     elections: tuple[AnnouncedElection, ...] = ()
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ConvocationLogRow:
-    """Describe an issued convocation. It is the proof of sending once ``sent_on`` is set (AG-9)."""
-
-    id: int
-    mailing_id: int
-    party_id: int
-    number: str
-    name: str
-    channel: Channel
-    address: str
-    issued_at: datetime
-    digest: str
-    state: MessageState
-    returned_on: date | None
-    return_reason: str
-    is_erratum: bool = False
-    sent_on: date | None = None
-
-    @property
-    def awaits_manual_sending(self) -> bool:
-        """Return whether the convocation must be sent by hand and is not marked as sent."""
-        return self.state in MANUAL_SEND_STATES
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

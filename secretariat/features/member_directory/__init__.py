@@ -18,7 +18,6 @@ FEATURE = Feature(
         "members",
         "merge",
         "privacy",
-        "reports",
         "tasks",
     ),
 )

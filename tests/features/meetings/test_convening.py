@@ -28,6 +28,7 @@ from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import (
     MeetingSample,
     convoke,
+    list_convocations,
     load_default_channels,
     mark_convocations_sent,
     prepare,
@@ -49,7 +50,7 @@ def test_each_goes_by_his_channel_and_the_register_proves_it(app: Application, t
         app, sample.meeting_id, tmp_path / "a.pdf", channels=by_hand(app, sample), enclosures=["convocation"]
     )
     assert "Abeille" not in text_of(file)  # he gets an e-mail
-    rows = {row.party_id: row for row in app.meetings.convocation_log(sample.meeting_id)}
+    rows = {row.party_id: row for row in list_convocations(app, sample.meeting_id)}
     handed = rows[sample.members["Doyenne"]]
     assert (handed.channel, handed.address) == (Channel.HAND, "")
     assert rows[sample.members["Abeille"]].address == "contact@example.org"
@@ -146,13 +147,11 @@ def test_a_bounced_convocation_is_sent_again_as_a_corrected_one(app: Application
     sample = prepare(app)
     issue(app, sample.meeting_id, tmp_path / "a.pdf", channels=load_default_channels(app, sample.meeting_id))
     mark_convocations_sent(app, sample.meeting_id)
-    first = next(
-        row for row in app.meetings.convocation_log(sample.meeting_id) if row.party_id == sample.members["Abeille"]
-    )
+    first = next(row for row in list_convocations(app, sample.meeting_id) if row.party_id == sample.members["Abeille"])
     app.outbox.record_return(first.id, "Boîte pleine")
     convoke(app, sample.meeting_id, file := tmp_path / "b.pdf", party_ids=[first.party_id], is_erratum=True)
     assert "Convocation rectificative, qui annule et remplace la précédente" in text_of(file)
-    mine = [row for row in app.meetings.convocation_log(sample.meeting_id) if row.party_id == first.party_id]
+    mine = [row for row in list_convocations(app, sample.meeting_id) if row.party_id == first.party_id]
     assert {(row.is_erratum, row.channel, row.return_reason) for row in mine} == {
         (True, Channel.PAPER, ""),
         (False, Channel.EMAIL, "Boîte pleine"),

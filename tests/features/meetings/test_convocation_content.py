@@ -112,3 +112,16 @@ def test_a_woman_who_is_the_member_herself_is_a_chere_adherente(app: Application
     salutations = {row.name: flat(letters.build_letter(row).salutation) for row in draft.recipients}
     assert salutations["Abeille Data"] == "Madame, chère adhérente,"
     assert next(text for name, text in salutations.items() if "Cœur" in name) == "Madame, chère adhérente,"
+
+
+@pytest.mark.parametrize(("due_on", "ending"), [(None, "."), (date(2027, 6, 20), " au plus tard le 20 juin 2027.")])
+def test_the_letter_says_how_to_stand_and_to_read_the_accounts(
+    app: Application, due_on: date | None, ending: str
+) -> None:
+    meeting = assembled(app, MeetingKind.MIXED, room="Salle", candidacies_due_on=due_on)
+    assert "adressez-vous" not in " ".join(texts(printed(app, meeting)))
+    for title in ("Approbation des comptes", "Élection du conseil"):
+        app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=title))
+    letter, reply = map(flat, texts(printed(app, meeting)))
+    assert "Pour consulter les comptes, adressez-vous à l’association." in letter
+    assert f"Pour présenter votre candidature, adressez-vous à l’association{ending}" in reply

@@ -13,7 +13,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.mail.models import Message
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules import MANUAL_SEND_STATES, MessageState
 from secretariat.features.mail.service.delivery_status_and_resend import InvalidMailDateError
 from secretariat.features.mail.service.enqueue_pause_and_withdraw import AlreadySentError
 from secretariat.features.meetings.commands import SaveAgendaItem
@@ -24,6 +24,7 @@ from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.meetings_sample import (
     MeetingSample,
     convoke,
+    list_convocations,
     load_default_channels,
     mark_convocations_sent,
     prepare,
@@ -60,7 +61,7 @@ def test_who_receives_e_mail_has_a_message_ready_to_send_with_the_letter_in_it(
     """MAIL-01."""
     sample = prepare(app)
     mailing = by_channel(app, sample)
-    emails = [row for row in app.meetings.convocation_log(sample.meeting_id) if row.channel is Channel.EMAIL]
+    emails = [row for row in list_convocations(app, sample.meeting_id) if row.channel is Channel.EMAIL]
     folder = tmp_path / "Courriels"
     folder.mkdir()
     assert len(app.draft_files.write(mailing, folder)) == len(emails)
@@ -80,7 +81,7 @@ def test_what_is_written_is_not_sent(app: Application, tmp_path: Path) -> None:
     """MAIL-01."""
     sample = prepare(app)
     by_channel(app, sample)
-    count = len(app.meetings.convocation_log(sample.meeting_id))
+    count = len(list_convocations(app, sample.meeting_id))
     assert state(app, sample) == (MeetingState.DRAFT, count)
     assert sending(app, sample) is not DeadlineStatus.DONE
     assert "envoyée le" not in generate_minutes(app, sample.meeting_id)
@@ -95,7 +96,7 @@ def test_what_still_waits_keeps_the_sending_open(app: Application, tmp_path: Pat
     """MAIL-01."""
     sample = prepare(app)
     by_channel(app, sample)
-    rows = app.meetings.convocation_log(sample.meeting_id)
+    rows = list_convocations(app, sample.meeting_id)
     emails = tuple(row.id for row in rows if row.channel is Channel.EMAIL)
     mark_convocations_sent(app, sample.meeting_id, ids=emails)
     assert state(app, sample) == (MeetingState.DRAFT, len(rows) - len(emails))
@@ -112,7 +113,7 @@ def test_who_was_refused_is_convened_by_what_is_written_in_its_place(app: Applic
     sample = prepare(app)
     by_channel(app, sample)
     refused = next(
-        row for row in app.meetings.convocation_log(sample.meeting_id) if row.party_id == sample.members["Abeille"]
+        row for row in list_convocations(app, sample.meeting_id) if row.party_id == sample.members["Abeille"]
     )
     with app.store.write("The server rejects the e-mails") as unit:
         unit.get(Message, refused.id).state = MessageState.REFUSED
@@ -132,9 +133,9 @@ def test_made_again_before_it_left_it_waits_once(app: Application, tmp_path: Pat
     count = state(app, sample)[1]
     convoke(app, sample.meeting_id, tmp_path / "b.pdf")
     assert state(app, sample) == (MeetingState.DRAFT, count)
-    assert sum(row.awaits_manual_sending for row in app.meetings.convocation_log(sample.meeting_id)) == count
+    assert sum(row.state in MANUAL_SEND_STATES for row in list_convocations(app, sample.meeting_id)) == count
     app.undo()
-    assert sum(row.awaits_manual_sending for row in app.meetings.convocation_log(sample.meeting_id)) == count
+    assert sum(row.state in MANUAL_SEND_STATES for row in list_convocations(app, sample.meeting_id)) == count
 
 
 def test_the_day_of_sending_is_one_that_can_be(app: Application, clock: FixedClock, tmp_path: Path) -> None:
@@ -147,7 +148,7 @@ def test_the_day_of_sending_is_one_that_can_be(app: Application, clock: FixedClo
             mark_convocations_sent(app, sample.meeting_id, day)
     clock.instant += timedelta(days=2)
     mark_convocations_sent(app, sample.meeting_id, TODAY + timedelta(days=1))
-    assert {row.sent_on for row in app.meetings.convocation_log(sample.meeting_id)} == {TODAY + timedelta(days=1)}
+    assert {row.sent_on for row in list_convocations(app, sample.meeting_id)} == {TODAY + timedelta(days=1)}
 
 
 def test_what_joined_the_agenda_between_making_and_sending_was_not_announced(

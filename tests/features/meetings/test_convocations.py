@@ -40,6 +40,7 @@ from tests.helpers.services.meetings_sample import (
     add_company,
     build_assembly,
     convoke,
+    list_convocations,
     mark_convocations_sent,
     prepare,
 )
@@ -217,7 +218,7 @@ def test_making_the_letters_fills_the_register(app: Application, tmp_path: Path)
     sample = prepare(app)
     issue(app, sample, tmp_path / "convocations.pdf")
     assert app.meetings.detail(sample.meeting_id).issued_count == 6
-    rows = app.meetings.convocation_log(sample.meeting_id)
+    rows = list_convocations(app, sample.meeting_id)
     assert len(rows) == 6
     by_name = {row.name: row for row in rows}
     assert {row.channel for row in rows} == {Channel.PAPER}
@@ -228,7 +229,7 @@ def test_making_the_letters_fills_the_register(app: Application, tmp_path: Path)
 def test_each_letter_is_kept_with_its_digest(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     issue(app, sample, tmp_path / "convocations.pdf")
-    for row in app.meetings.convocation_log(sample.meeting_id):
+    for row in list_convocations(app, sample.meeting_id):
         (letter,) = app.outbox.message_content(row.id).files
         assert hashlib.sha256(letter.content).hexdigest() == row.digest
         assert row.name in text_of(BytesIO(letter.content))
@@ -240,7 +241,7 @@ def test_undoing_an_issue_withdraws_it_without_erasing(app: Application, tmp_pat
     app.undo()
     detail = app.meetings.detail(sample.meeting_id)
     assert (detail.state, detail.issued_count) == (MeetingState.DRAFT, 0)
-    assert all(row.state is MessageState.WITHDRAWN for row in app.meetings.convocation_log(sample.meeting_id))
+    assert all(row.state is MessageState.WITHDRAWN for row in list_convocations(app, sample.meeting_id))
 
 
 def test_withdrawing_a_second_issue_leaves_the_meeting_convened(app: Application, tmp_path: Path) -> None:
@@ -316,16 +317,16 @@ def test_a_folder_that_does_not_exist_is_refused_before_anything(app: Applicatio
     sample = prepare(app)
     with pytest.raises(PdfWriteError):
         issue(app, sample, tmp_path / "nulle part" / "a.pdf")
-    assert app.meetings.convocation_log(sample.meeting_id) == ()
+    assert list_convocations(app, sample.meeting_id) == ()
 
 
 def test_a_returned_letter_is_recorded(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     issue(app, sample, tmp_path / "a.pdf")
     mark_convocations_sent(app, sample.meeting_id)
-    line = app.meetings.convocation_log(sample.meeting_id)[0]
+    line = list_convocations(app, sample.meeting_id)[0]
     app.outbox.record_return(line.id, "n’habite pas à l’adresse")
-    assert app.meetings.convocation_log(sample.meeting_id)[0].return_reason == "n’habite pas à l’adresse"
+    assert list_convocations(app, sample.meeting_id)[0].return_reason == "n’habite pas à l’adresse"
 
 
 def test_who_sits_in_the_board_is_convened_to_it(app: Application) -> None:
@@ -406,7 +407,7 @@ def test_a_convocation_that_does_not_say_when_or_where_is_neither_kept_nor_made(
     app.association.set_template(SetTemplate(name="convocation", body=text))
     with pytest.raises(InvalidTemplateError, match=f": {named}."):
         issue(app, sample, tmp_path / "lettres.pdf")
-    assert app.meetings.convocation_log(sample.meeting_id) == ()
+    assert list_convocations(app, sample.meeting_id) == ()
     assert not (tmp_path / "lettres.pdf").exists()
 
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import date, time
 from decimal import Decimal
 from pathlib import Path
+from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.association.commands import CreateAssociation, SaveSignatory, SetStatute
@@ -14,7 +15,10 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.rules import MANUAL_SEND_STATES
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.queries.convocation_send_log import select_all_convocations
 from secretariat.features.members.commands import AddMember, NewContact
 from secretariat.features.members.models import Category
 from secretariat.features.members.rules import Channel, ContactRoleKind, State
@@ -167,14 +171,22 @@ def add_assembly(app: Application) -> int:
     return meeting_id
 
 
+def list_convocations(app: Application, meeting_id: int) -> tuple[Any, ...]:
+    """Return the stored messages that convene a meeting, withdrawn ones included, latest mailing first."""
+    columns = (*Message.__table__.c, Mailing.is_erratum, Mailing.created_at.label("issued_at"))
+    query = select_all_convocations(meeting_id, *columns).order_by(Mailing.id.desc(), Message.id)
+    with app.store.read() as unit:
+        return tuple(unit.session.execute(query))
+
+
 def mark_convocations_sent(
     app: Application, meeting_id: int, on: date | None = None, ids: Collection[int] | None = None
 ) -> int:
     """Mark the waiting convocations, or only ``ids``, as sent and return their number."""
     waiting = [
         row
-        for row in app.meetings.convocation_log(meeting_id)
-        if row.awaits_manual_sending and (ids is None or row.id in ids)
+        for row in list_convocations(app, meeting_id)
+        if row.state in MANUAL_SEND_STATES and (ids is None or row.id in ids)
     ]
     mailings = sorted({row.mailing_id for row in waiting})
     return sum(app.outbox.mark_sent(mailing_id, on, [row.id for row in waiting]) for mailing_id in mailings)

@@ -22,6 +22,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation, SaveSignatory
 from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules import MeetingState, MinutesState
@@ -242,7 +243,12 @@ class AssemblyDriver:
         assert isinstance(composer, MailComposerPage)
         self.click(composer.foot.send)
         self.click(self.page.view.main)
-        self.click(self.page.register.sent)
+        outbox_page = self.window.current_page()
+        assert isinstance(outbox_page, MailPage)
+        for control in (outbox_page.panel.sent_all, outbox_page.panel.posted_all):
+            if control.isVisible():
+                self.click(control.all)
+        self.go(MeetingStep.PREPARE)
         assert self.app.meetings.detail(self.meeting).state is MeetingState.CONVENED
         outbox = self.app.outbox
         sent = outbox.message_content(outbox.messages(max(mailing.id for mailing in outbox.mailings()))[0].id)

@@ -135,7 +135,6 @@ SCREENS: dict[str, ScreenOpener] = {
             MeetingStep.PREPARE,
             MeetingStep.ROLL,
             MeetingStep.PROXIES,
-            MeetingStep.REGISTER,
             MeetingStep.ATTEND,
             MeetingStep.MINUTES,
             MeetingStep.DECISIONS,

@@ -40,7 +40,11 @@ from secretariat.features.meetings.rules import (
     find_guardian_note,
     is_too_young_to_vote,
 )
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, omit_standard_text
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
+    AgendaSubject,
+    guess_subject,
+    omit_standard_text,
+)
 from secretariat.features.meetings.text import (
     TO_MEETING,
     format_day_count,
@@ -82,7 +86,25 @@ def format_candidacy_paragraphs(draft: ConvocationDraft) -> tuple[str, ...]:
                 names=format_list(election.candidates),
             )
         paragraphs.append(text)
+    if not is_written and (call := _format_call_for_candidates(draft)):
+        paragraphs.append(call)
     return tuple(paragraphs)
+
+
+def _format_call_for_candidates(draft: ConvocationDraft) -> str:
+    """Say how to stand at an assembly's election, with a deadline only if one was entered."""
+    meeting = draft.meeting
+    has_election = draft.elections or any(item.subject is AgendaSubject.ELECTION for item in meeting.agenda)
+    if meeting.kind not in ASSEMBLIES or not has_election:
+        return ""
+    due_on = meeting.candidacies_due_on
+    if due_on is None and (days := meeting.statutes.compute_candidacy_closing_days(meeting.held_on)):
+        due_on = meeting.held_on - timedelta(days=days)
+    if due_on is None:
+        return _("To stand for election, contact the association.")
+    if due_on < draft.issued_on:
+        return _("Candidacies closed on {date}.", date=format_date(due_on))
+    return _("To stand for election, contact the association by {date}.", date=format_date(due_on))
 
 
 def format_advance_voting_paragraphs(statutes: Statutes) -> tuple[str, ...]:
@@ -380,6 +402,8 @@ def build_common_values(
         "coming_documents": ", ".join(
             document.title for document in meeting.documents if document.state is DocumentState.EXPECTED
         ),
+        "lacks_accounts": any(item.subject is AgendaSubject.ACCOUNTS for item in meeting.agenda)
+        and not any(guess_subject(document.title) is AgendaSubject.ACCOUNTS for document in meeting.documents),
         "joins_files": options.joins_files,
         "has_majority": any(
             rules and rules.specifies_majority for rules in (statutes, draft.extraordinary, dissolving)

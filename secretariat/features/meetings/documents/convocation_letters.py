@@ -213,7 +213,7 @@ class ConvocationLetters(Correspondence):
         recipients, attachments_per_letter = [], []
         for rank, envelope in enumerate((*group_by_envelope(posted), *registered, *group_by_envelope(handed)), start=1):
             group = [by_id[row.id] for row in envelope]
-            group = group if envelope[0].family is None else self.address_envelope(group, keys)
+            group = group if envelope[0].family is None else self.address_envelope(group)
             for addressee in number_envelope_letters(group, rank):
                 row = self._address_row(addressee)
                 recipients.append(letters.build_letter(row, mentions[row.id], addressee.envelope_note))

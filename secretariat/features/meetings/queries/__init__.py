@@ -47,6 +47,7 @@ from secretariat.features.meetings.queries.late_agenda_items import load_item_an
 from secretariat.features.meetings.queries.members_to_convene import load_unconvened_names, select_joined_after
 from secretariat.features.meetings.rows import (
     AgendaRow,
+    ConvocationMailing,
     ConvocationProgress,
     DocumentRow,
     MeetingDetail,
@@ -248,6 +249,7 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
         issued_count=len({row.party_id for row in messages}),
         to_send_count=to_send_count,
         sending_progress=_compute_sending_progress(messages) if to_send_count else None,
+        mailings=_list_mailings(messages),
         last_sent_on=max(
             (row.sent_on for row in messages if row.sent_on and not row.is_erratum and row.party_id not in newcomers),
             default=None,
@@ -277,6 +279,16 @@ def _compute_latest_date(meeting: Meeting, statutes: Statutes, association: Asso
         return None
     year = compute_membership_period(association.year_kind, association.year_start_month, meeting.held_on)
     return add_months(year.starts_on, statutes.held_within_months) - timedelta(days=1)
+
+
+def _list_mailings(messages: Sequence[Any]) -> tuple[ConvocationMailing, ...]:
+    under_way = {row.mailing_id for row in messages if row.sent_on is None}
+    return tuple(
+        ConvocationMailing(
+            id=mailing_id, created_at=row.created_at, is_erratum=row.is_erratum, has_unsent=mailing_id in under_way
+        )
+        for mailing_id, row in sorted({row.mailing_id: row for row in messages}.items())
+    )
 
 
 def _compute_sending_progress(messages: Sequence[Any]) -> ConvocationProgress:
@@ -407,6 +419,7 @@ def _select_convocation_states(meeting_id: int) -> Query:
         Message.channel,
         Message.state,
         Message.sent_on,
+        Mailing.created_at,
         Mailing.is_erratum,
         Mailing.is_paused,
     )

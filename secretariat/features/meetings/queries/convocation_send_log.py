@@ -4,16 +4,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, exists, func, select
+from sqlalchemy import ColumnElement, Select, exists, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import Query, alias, cache_statement
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rows import ConvocationLogRow
-from secretariat.features.members.models import Membership, Party
 
 CONVOCATION = "convocation"
 """The mailing kind of convocations."""
@@ -57,26 +54,3 @@ def load_unsent_convocations(session: Session, meeting_id: int) -> list[Message]
 @cache_statement
 def _select_unsent(meeting_id: int) -> Query:
     return select_current_convocations(meeting_id, Message).where(Message.sent_on.is_(None))
-
-
-def load_convocation_log(session: Session, meeting_id: int) -> tuple[ConvocationLogRow, ...]:
-    """Load all convocations issued for a meeting, latest first (AG-9)."""
-    number = (
-        select(func.max(Membership.number)).where(Membership.party_id == Party.id).correlate(Party).scalar_subquery()
-    )
-    query = (
-        select_all_convocations(meeting_id, Message, Mailing, Party.name, number)
-        .join(Party, Party.id == Message.party_id)
-        .order_by(Mailing.created_at.desc(), Party.sort_key, Message.id)
-    )
-    return tuple(
-        copy_fields(
-            ConvocationLogRow,
-            message,
-            number=member_number or "",
-            name=name,
-            issued_at=mailing.created_at,
-            is_erratum=mailing.is_erratum,
-        )
-        for message, mailing, name, member_number in session.execute(query)
-    )

@@ -18,7 +18,6 @@ from secretariat.db.attachments import load_attachment_content
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association import queries as association_queries
-from secretariat.features.association.base_service import query_method
 from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.mail.models import Mailing, Message
@@ -36,7 +35,6 @@ from secretariat.features.meetings.queries.convocation_recipients import (
 )
 from secretariat.features.meetings.queries.convocation_send_log import (
     CONVOCATION,
-    load_convocation_log,
     load_unsent_convocations,
     select_current_convocations,
 )
@@ -76,9 +74,7 @@ class ConvocationChangedError(StaleRecordError):
 
 
 class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
-    """Prepare and list the convocations of a meeting."""
-
-    convocation_log = query_method(load_convocation_log)
+    """Prepare the convocations of a meeting."""
 
     def complete_sender(self, command: CompleteSender) -> None:
         """Save the association's address and a signatory, who is added unless one already has this name."""

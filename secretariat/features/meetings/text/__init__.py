@@ -16,6 +16,7 @@ from secretariat.features.association.rules import (
     Statutes,
     compute_quorum_threshold,
 )
+from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules import (
     ConvocationDeadline,
     MinutesState,
@@ -161,6 +162,35 @@ def format_sending_title(limit: ConvocationDeadline) -> str:
     if limit.days_left == 1:
         return _("Send tomorrow at the latest")
     return _("Send by {date}", date=format_long_date(limit.last_on))
+
+
+def format_notice_warning(meeting: MeetingDetail) -> str:
+    """Warn that a meeting was convened later than its statutes require, or than is advised; else return ""."""
+    sent_on = meeting.last_sent_on or meeting.convened_on
+    if sent_on is None or not meeting.shows_deadline:
+        return ""
+    limit = meeting.sending
+    if not limit.is_advised:
+        if sent_on <= limit.last_on:
+            return ""
+        return _(
+            "Convened on {date}, after the deadline of {last}",
+            date=format_date(sent_on),
+            last=format_date(limit.last_on),
+        )
+    days = (meeting.held_on - sent_on).days
+    if days >= limit.notice_days:
+        return ""
+    if days < 0:
+        return _("Convocation sent after the meeting")
+    if days == 0:
+        return _("Convened on the day itself; {advised} days are recommended", advised=limit.notice_days)
+    return ngettext(
+        "Convened {count} day before; {advised} days are recommended",
+        "Convened {count} days before; {advised} days are recommended",
+        days,
+        advised=limit.notice_days,
+    )
 
 
 def format_notice_period(limit: ConvocationDeadline) -> str:

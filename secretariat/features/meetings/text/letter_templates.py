@@ -50,6 +50,10 @@ MERGE_FIELDS = add_common_fields(
             if_so=N_("documents are to come"),
             if_not=N_("no document is to come"),
         ),
+        "lacks_accounts": MergeField(
+            if_so=N_("the accounts to approve are not among the documents"),
+            if_not=N_("the accounts are among the documents, or not on the agenda"),
+        ),
         "joins_files": MergeField(
             if_so=N_("the document files are attached"), if_not=N_("the document files are not attached")
         ),

@@ -30,6 +30,7 @@ from secretariat.features.meetings.rules.subjects_and_standard_resolutions impor
 )
 from secretariat.features.meetings.text import (
     explain_sending_deadline,
+    format_notice_warning,
     format_reasons,
     format_sending_deadline,
     format_sending_title,
@@ -193,7 +194,7 @@ class StatuteChecksCard(CardPanel):
             rule = format_voting_age_rule(meeting.statutes)
             if not meeting.statutes.specifies("voting_age"):
                 rule += " " + _("This is the default rule.")
-            self._lines.addWidget(_build_check_row("checkcircle", "ok", _("Vote of minors"), rule))
+            self._lines.addWidget(_build_check_row("info", "text2", _("Vote of minors"), rule))
         if self.heading.link is not None:
             self.heading.link.setVisible(meeting.shows_deadline)
         steps = explain_sending_deadline(meeting.sending, meeting.held_on) if meeting.shows_deadline else ()
@@ -211,26 +212,12 @@ def _build_check_row(picture: str, token: str, title: str, detail: str) -> QWidg
 def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tuple[str, str, str, str]]:
     """Return ``(icon, tone, title, explanation)`` for each rule that applies to the meeting."""
     checks: list[tuple[str, str, str, str]] = []
-    sending = detail.sending
     if detail.sending_progress is not None:
         explanation = _("Some convocations remain to be sent.") if detail.state is MeetingState.DRAFT else ""
         checks.append(("send", "warn", format_sending_progress(detail.sending_progress), explanation))
     is_coming = detail.held_on >= detail.today
-    if detail.shows_deadline and is_coming and (detail.state is MeetingState.DRAFT or detail.to_send_count):
-        tone = "bad" if sending.days_left <= 0 else "warn" if sending.days_left <= 3 else "ok"
-        picture = "checkcircle" if tone == "ok" else "alert"
-        checks.append((picture, tone, format_sending_title(sending), format_sending_deadline(sending, detail.held_on)))
-    elif detail.shows_deadline and detail.convened_on is not None:
-        is_late = (detail.last_sent_on or detail.convened_on) > sending.last_on and not sending.is_advised
-        title = _("Convened after the deadline") if is_late else _("Convened in time")
-        checks.append(
-            (
-                "alert" if is_late else "checkcircle",
-                "warn" if is_late else "ok",
-                title,
-                format_sending_deadline(replace(sending, days_left=0), detail.held_on) if not is_late else "",
-            )  # the convocations were sent in time
-        )
+    if detail.shows_deadline:
+        checks += _evaluate_notice(detail)
     if detail.unconvened:
         checks.append(
             (
@@ -250,10 +237,10 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
     checks += agenda_warnings
     if detail.agenda and not agenda_warnings:
         count = ngettext("{count} item.", "{count} items.", len(detail.agenda))
-        checks.append(("checkcircle", "ok", _("Agenda complete"), count))
+        checks.append(("info", "text2", _("Agenda complete"), count))
     if detail.convened_by and (is_coming or detail.convened_on is not None):
         article = detail.statutes.articles.get("convening_organ", "")
-        checks.append(("checkcircle", "ok", _("Convened by {who}", who=detail.convened_by), article))
+        checks.append(("info", "text2", _("Convened by {who}", who=detail.convened_by), article))
     if detail.video_link and not detail.statutes.remote_allowed:
         reason = (
             _("Members attending by video will be counted, but a member could dispute this.")
@@ -279,6 +266,24 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
         title = ngettext("{count} document expected", "{count} documents expected", len(expected))
         checks.append(("clock", "warn", title, ", ".join(expected)))
     return [*checks, *_evaluate_added_items(detail)]
+
+
+def _evaluate_notice(detail: MeetingDetail) -> list[tuple[str, str, str, str]]:
+    """Report the notice period. Only a period that the statutes set can be shown as met."""
+    sending = detail.sending
+    rule = format_sending_deadline(replace(sending, days_left=0), detail.held_on)
+    if warning := format_notice_warning(detail):
+        return [("alert", "warn", warning, rule)]
+    if detail.held_on >= detail.today and (detail.state is MeetingState.DRAFT or detail.to_send_count):
+        texts = (format_sending_title(sending), format_sending_deadline(sending, detail.held_on))
+        if sending.days_left > _SOON_DAYS:
+            return [("clock", "text2", *texts)]
+        return [("alert", "bad" if sending.days_left <= 0 else "warn", *texts)]
+    if detail.convened_on is None:
+        return []
+    if sending.is_advised:
+        return [("info", "text2", _("Convened on {date}", date=format_date(detail.convened_on)), rule)]
+    return [("checkcircle", "ok", _("Convened in time"), rule)]
 
 
 def _build_agenda_warnings(plan: MeetingPlan) -> list[tuple[str, str, str, str]]:
@@ -312,7 +317,10 @@ def _evaluate_added_items(detail: MeetingDetail) -> list[tuple[str, str, str, st
             checks.append(("alert", "warn", title, text))
         else:
             title = _("Item added by the corrected convocation of {date}", date=format_date(day))
-            checks.append(("checkcircle", "ok", title, titles))
+            if detail.sending.is_advised and not detail.statutes.agenda_days:
+                checks.append(("info", "text2", title, titles))
+            else:
+                checks.append(("checkcircle", "ok", title, titles))
     return checks
 
 
@@ -365,6 +373,11 @@ class MeetingDeadlinesCard(CardPanel):
 
 def _get_deadline_style(deadline: MeetingDeadline) -> tuple[str, str]:
     picture, tone = _DEADLINE_STYLES[deadline.status]
+    if deadline.is_advisory and deadline.status is DeadlineStatus.DONE:
+        is_short = (
+            deadline.step is PlanningStep.SENDING and deadline.notice_given + deadline.is_cautious < deadline.days
+        )
+        return ("alert", "warn") if is_short else (picture, "text2")
     if deadline.is_advisory and deadline.status is DeadlineStatus.LATE:
         return "clock", "text2"
     if deadline.status is DeadlineStatus.COMING and deadline.days_left <= _SOON_DAYS:

@@ -31,7 +31,6 @@ from secretariat.features.meetings.text import (
     format_vote_count,
     has_usual_title,
 )
-from secretariat.features.members.rules import Channel
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepState
 
@@ -152,11 +151,6 @@ def format_truncated_names(names: Sequence[str]) -> str:
     if more < 2:
         return format_list(names)
     return format_list((*names[:_MAX_LISTED_NAMES], ngettext("{count} other", "{count} others", more)))
-
-
-def format_channel(channel: Channel) -> str:
-    """Return the label of a delivery channel, e.g. « E-mail » or « En main propre »."""
-    return _("By hand") if channel is Channel.HAND else _(channel.label)
 
 
 def build_ballot_pill(ballot: Ballot) -> PillSpec:

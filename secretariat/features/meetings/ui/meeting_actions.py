@@ -13,12 +13,14 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import YearReportRoute
 from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import read_attachment_file
 from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
 from secretariat.features.meetings.routes import MeetingStep, SendConvocationRoute
@@ -275,7 +277,7 @@ class MeetingActions(QObject):
         )
         if not detail.is_informal:
             menu.addAction(_("Electoral roll"), lambda: self.step_requested.emit(MeetingStep.ROLL))
-        menu.addAction(_("Register of convocations"), lambda: self.step_requested.emit(MeetingStep.REGISTER))
+        self._add_mailings_menu(menu, detail)
         menu.addAction(_("Attendance"), lambda: self.step_requested.emit(MeetingStep.ATTEND))
         for tool in MEETING_TOOLS.enabled(self._context.features):
             if tool.applies_to(detail):
@@ -297,13 +299,13 @@ class MeetingActions(QObject):
         )
         menu.addSeparator()
         if detail.to_send_count:
-            menu.addAction(_("Mark the convocations as sent…"), lambda: self.step_requested.emit(MeetingStep.REGISTER))
+            menu.addAction(_("Mark the convocations as sent…"), lambda: self.step_requested.emit(MeetingStep.CONVENE))
         elif detail.state is MeetingState.DRAFT and detail.convened_on is None:
             menu.addAction(_("Mark as already convened…"), self.record_convened)
         elif detail.convened_on and not detail.issued_count and detail.minutes_state not in LOCKED_MINUTES:
             menu.addAction(_("Correct the convocation date…"), self.record_convened)
         elif detail.state is MeetingState.CONVENED and detail.issued_count:
-            menu.addAction(_("Send everybody a corrected convocation…"), self.compose_corrected_convocation)
+            menu.addAction(_("Send a corrected convocation…"), self.compose_corrected_convocation)
         if not is_over and not awaits_closing(detail.state, detail.minutes_state):
             held = menu.addAction(
                 _("Mark as held"), lambda: self.end_meeting(MeetingState.CLOSED), needs=Permission.SECRETARIAT
@@ -387,6 +389,20 @@ class MeetingActions(QObject):
         """
         if self._detail is not None:
             self._context.go_to(SendConvocationRoute(self._detail.id, is_erratum=True))
+
+    def _add_mailings_menu(self, menu: PlainMenu, detail: MeetingDetail) -> None:
+        """Add a submenu that opens each mailing of convocations in the outbox."""
+        if not detail.mailings:
+            return
+        submenu = PlainMenu(menu)
+        submenu.setTitle(_("Convocations sent"))
+        menu.addMenu(submenu)
+        for mailing in detail.mailings:
+            created_at = self._context.to_local_time(mailing.created_at)
+            text = _("{date} at {time}", date=format_date(created_at.date()), time=format_time(created_at.time()))
+            if mailing.is_erratum:
+                text = _("{date} (corrected convocation)", date=text)
+            submenu.addAction(text, partial(self._context.go_to, MailingRoute(mailing.id)))
 
     @needs(Permission.SECRETARIAT)
     def compose_convocations(self) -> None:

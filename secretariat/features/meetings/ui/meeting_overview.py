@@ -619,7 +619,7 @@ class MeetingView(QFrame):
             self._main_step, text = MeetingStep.CONVENE, _("Track sending")
         elif detail.sending_progress is not None:
             text = _("Mark as sent") if detail.sending_progress.to_note else _("View the mailing")
-            self._main_step = MeetingStep.REGISTER
+            self._main_step = MeetingStep.CONVENE
         elif detail.state is MeetingState.DRAFT:
             self._main_step, text = MeetingStep.CONVENE, _("Convene")
         elif detail.unconvened:

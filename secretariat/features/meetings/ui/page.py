@@ -59,7 +59,6 @@ from secretariat.ui.widgets.table_view import RowTableView
 if TYPE_CHECKING:
     from secretariat.features.meetings.short_minutes.rows import ShortMinutesPage
     from secretariat.features.meetings.ui.attendance_entry_view import AttendanceView
-    from secretariat.features.meetings.ui.convocation_log import ConvocationLogView
     from secretariat.features.meetings.ui.live_meeting.proxies_view import ProxiesView
     from secretariat.features.meetings.ui.meeting_forms import AgendaItemEditor, DocumentTitleEditor, MeetingEditor
     from secretariat.features.meetings.ui.short_minutes.view import ShortMinutesView
@@ -147,7 +146,6 @@ class MeetingsPage(Page, ScanHandler):
         if current is built.get("short_minutes"):
             return ""
         pages = {
-            "register": "ag-convoquer",
             "proxies": "ag-pouvoirs",
             "attendance": "ag-seance",
             "minutes": "ag-proces-verbal",
@@ -403,7 +401,7 @@ class MeetingsPage(Page, ScanHandler):
         elif step is MeetingStep.CONVENE and detail.sending_id:
             self.context.go_to(MailingRoute(detail.sending_id))
         elif step is MeetingStep.CONVENE and detail.to_send_count:
-            self.go_to_step(MeetingStep.REGISTER)
+            self.context.go_to(MailingRoute(next(mailing.id for mailing in detail.mailings if mailing.has_unsent)))
         elif step is MeetingStep.CONVENE:
             self.record_actions.compose_convocations()
         elif step is MeetingStep.SECOND:
@@ -429,9 +427,6 @@ class MeetingsPage(Page, ScanHandler):
         elif step is MeetingStep.FOLLOW:
             self.right.setCurrentWidget(self.decisions)
             self.decisions.start_follow_up(detail)
-        elif step is MeetingStep.REGISTER:
-            self.register.open_meeting(detail)
-            self.right.setCurrentWidget(self.register)
         else:
             self.minutes.open_meeting(detail)
             self.right.setCurrentWidget(self.minutes)
@@ -498,13 +493,6 @@ class MeetingsPage(Page, ScanHandler):
         from secretariat.features.meetings.ui.live_meeting.proxies_view import ProxiesView
 
         return self._add_subview(ProxiesView(self.context))
-
-    @cached_property
-    def register(self) -> ConvocationLogView:
-        """Return the view of the issued convocations."""
-        from secretariat.features.meetings.ui.convocation_log import ConvocationLogView
-
-        return self._add_subview(ConvocationLogView(self.context))
 
     @cached_property
     def decisions(self) -> DecisionsView:

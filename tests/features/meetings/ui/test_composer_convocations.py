@@ -26,7 +26,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from secretariat.ui.theme import Theme
 from tests.helpers.proofreading import extract_pdf_text
-from tests.helpers.services.meetings_sample import MeetingSample, prepare
+from tests.helpers.services.meetings_sample import MeetingSample, list_convocations, prepare
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.page_setup import new_file, recording_context
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -143,7 +143,7 @@ def test_what_is_given_to_the_outbox_stands_in_the_register_and_convenes_once_it
 ) -> None:
     assert composer.foot.send.text().replace("\u00a0", " ") == "Préparer 4 brouillons et imprimer 1 lettre"
     send(composer, hands)
-    rows = {row.name: row for row in app.meetings.convocation_log(sample.meeting_id)}
+    rows = {row.name: row for row in list_convocations(app, sample.meeting_id)}
     assert set(rows) == {"Abeille Data", "Atelier Brume", "Doyenne", "L’Amie du numérique", "Tramontane"}
     assert {row.channel for row in rows.values()} == {Channel.EMAIL, Channel.PAPER}
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.DRAFT
@@ -269,14 +269,9 @@ def test_a_text_without_the_day_is_refused_in_words(
     assert app.association.template("convocation") == before
 
 
-def test_who_was_not_chosen_is_not_said_to_have_been_taken_out(
-    composer: MailComposerPage, hands: SimulatedUser, sample: MeetingSample
-) -> None:
-    first, second, *_others = composer.recipients.selected()
-    composer.go_to(SendConvocationRoute(sample.meeting_id, party_ids=(second.id,)))
-    hands.wait(200)
-    assert composer.list.table.rows_model().shown_rows() == (second,)
-    assert reasons(composer)[first.addressee.name] == "Hors de votre sélection"
+def test_ticking_everybody_leaves_out_who_cannot_be_reached(composer: MailComposerPage) -> None:
+    first = composer.recipients.selected()[0]
+    composer.recipients.set_selected([first], False)
     composer.recipients.set_selected(composer.recipients.all.values(), True)
     assert first.addressee.name in names(composer)
     assert "Société Perdue" in reasons(composer), "who cannot be reached is not included with the others"

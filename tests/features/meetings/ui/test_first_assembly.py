@@ -4,13 +4,14 @@ from datetime import date, time, timedelta
 from pathlib import Path
 
 import pytest
+from PySide6.QtWidgets import QLabel
 
 from secretariat import bootstrap
 from secretariat.core.routes import CommitteesRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.commands import SaveMeeting
-from secretariat.features.meetings.routes import MeetingRoute
+from secretariat.features.meetings.commands import CompleteSender, SaveMeeting
+from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.shell.main_window import MainWindow
@@ -61,6 +62,27 @@ def test_first_convocation_offers_the_statutes_and_asks_for_the_sender(club: Mai
     assert app.meetings.detail(meeting_id).gaps == ()
     assert len(app.association.signatories()) == 1
     assert not view.isVisible()
+
+
+@pytest.mark.parametrize(
+    ("days", "expected"), [(0, "Convoquée le jour même"), (14, "Convoquée 14 jours avant"), (15, "")]
+)
+def test_notice_without_a_rule_is_never_shown_as_met(club: MainWindow, days: int, expected: str) -> None:
+    app = club.context.opened
+    meeting_id = app.meetings.save_meeting(
+        SaveMeeting(
+            kind=MeetingKind.ORDINARY, held_on=app.today, starts=time(20), room="Mairie", with_typical_agenda=True
+        )
+    )
+    app.meetings.complete_sender(CompleteSender(city="Riom", signatory="Françoise Allain", title="Présidente"))
+    app.meetings.convene(meeting_id, on=app.today - timedelta(days=days))
+    for step in (MeetingStep.PREPARE, MeetingStep.SITTING):
+        club.go_to(MeetingRoute(meeting_id, step))
+        settle(club)
+        shown = " ".join(label.text() for label in club.findChildren(QLabel) if label.isVisible())
+        assert expected in shown
+        assert ("15 jours sont conseillés" in shown) == bool(expected)
+        assert "dans les délais" not in shown
 
 
 def test_officers_form_refuses_an_unknown_name_then_saves(club: MainWindow) -> None:

@@ -10,13 +10,14 @@ import pytest
 from PySide6.QtCore import QCoreApplication, QEvent, QPoint, QRect, Qt
 from PySide6.QtGui import QPainter, QPixmap
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QDialog, QLabel, QLineEdit
+from PySide6.QtWidgets import QApplication, QDialog, QLabel, QLineEdit, QMenu
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import Route
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.routes import MailingRoute
+from secretariat.features.mail.ui.shared.message_dialogs import open_mailing_recipients
 from secretariat.features.meetings.commands import SaveDocument
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.routes import SendConvocationRoute
@@ -25,13 +26,14 @@ from secretariat.features.meetings.ui.labels_and_status_pills import build_list_
 from secretariat.features.meetings.ui.meeting_list import MeetingDelegate
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.members.commands import AddMember, ChangeState
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules import Channel, State
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.ui.context import UiContext
 from tests.helpers.services.meetings_sample import (
     COMPANIES,
     MeetingSample,
     convoke,
+    list_convocations,
     load_default_channels,
     mark_convocations_sent,
 )
@@ -333,24 +335,6 @@ def test_unsaved_minutes_come_back_from_their_draft(
     assert context.drafts.get(f"minutes:{sample.meeting_id}") is None
 
 
-def test_noting_once_more_what_was_just_noted_says_nothing(
-    page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample, notice_texts: list[str]
-) -> None:
-    """An impatient click, before the list was read again."""
-    channels = load_default_channels(app, sample.meeting_id)
-    convoke(app, sample.meeting_id, party_ids=channels, channels=channels)
-    settle()
-    page.view.main.click()
-    settle()
-    waiting = page.register._find_rows_to_mark_sent()
-    assert waiting
-    for _impatient in range(3):
-        page.register._mark_sent(waiting)
-    settle()
-    assert app.meetings.detail(sample.meeting_id).to_send_count == 0
-    assert not [text for text in notice_texts if "Aucune convocation" in text]
-
-
 def test_a_meeting_whose_e_mails_are_leaving_says_so_and_leads_to_them(
     page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample
 ) -> None:
@@ -381,25 +365,18 @@ def test_the_meeting_is_convened_once_the_sending_is_noted(
     rules = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
     assert "0 adhérent sur 4 convoqué par e-mail, 1 adhérent à convoquer par courrier" in rules
     assert "Il reste des convocations à envoyer." in rules
+    routes: list[object] = []
+    page.context.go_to = routes.append
     page.view.main.click()
+    (mailing,) = app.outbox.mailings()
+    assert routes == [MailingRoute(mailing.id)]
+    app.outbox.mark_sent(mailing.id)
     settle()
-    assert page.right.currentWidget() is page.register
-    register = page.register
-    register.search.setText("papier")
-    register.search.searched.emit("papier")
-    assert register.sent.text() == "Confirmer 1 envoi"
-    register.sent.click()
-    settle()
-    assert (app.meetings.detail(sample.meeting_id).to_send_count, page.view.pill.text) == (
-        4,
-        "À envoyer à 4 adhérents",
-    )
-    register.search.setText("")
-    register.search.searched.emit("")
-    register.sent.click()
-    settle()
-    assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
-    assert register.sent.isHidden() or not register.sent.isVisible()
+    assert page.view.pill.text == "Convoquée"
+    menu = page.record_actions.build_menu()
+    (submenu,) = (child for child in menu.findChildren(QMenu) if child.title() == "Convocations envoyées")
+    submenu.actions()[0].trigger()
+    assert routes == [MailingRoute(mailing.id)] * 2
 
 
 def test_a_member_who_came_after_the_convocations_is_convened_alone(
@@ -493,19 +470,18 @@ def test_no_word_is_cut_at_any_size(page: MeetingsPage, settle: Settle, size: tu
     page.editor.discard_and_close()
 
 
-def test_a_returned_letter_is_recorded_in_the_register(
+def test_a_bounced_convocation_is_recorded_in_the_list_of_recipients(
     page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample
 ) -> None:
-    convoke(app, sample.meeting_id, party_ids=[sample.members["Abeille"]])
+    channels = {sample.members["Abeille"]: Channel.EMAIL}
+    convoke(app, sample.meeting_id, party_ids=channels, channels=channels)
     mark_convocations_sent(app, sample.meeting_id)
+    dialog = open_mailing_recipients(page, page.context, app.outbox.mailings()[0])
     settle()
-    page.go_to_step("register")
+    assert_no_cut_text(dialog, allow_elided=True)
+    dialog.table.select_id(dialog.model.rows[0].id)
+    dialog.returned.click()
     settle()
-    assert_no_cut_text(page, allow_elided=True)
-    assert_accessible(page)
-    page.register.table.select_id(page.register.model.shown_rows()[0].id)
-    page.register.reason.setText("n’habite pas à l’adresse")
-    page.register.mark.click()
-    settle()
-    (row,) = app.meetings.convocation_log(sample.meeting_id)
-    assert (row.returned_on, row.return_reason) == (date(2027, 6, 1), "n’habite pas à l’adresse")
+    (row,) = list_convocations(app, sample.meeting_id)
+    assert (row.returned_on, dialog.returned.isEnabled()) == (date(2027, 6, 1), False)
+    dialog.accept()

@@ -24,11 +24,11 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.rules import MovementKind
-from secretariat.features.meetings.routes import LiveMeetingRoute
-from secretariat.features.meetings.rows import ConvocationLogRow
+from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute
 from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
@@ -40,6 +40,7 @@ from secretariat.ui.shell.app import make_window
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.minute_book import sealed_pdf
 from tests.helpers.services.assembly_sample import AssemblySample, create_assembly_sample
+from tests.helpers.services.meetings_sample import list_convocations
 from tests.helpers.services.whole_assembly import extract_pdf_text
 from tests.helpers.ui.minutes_editor_steps import name_officers, submit_fact_dialog
 from tests.helpers.ui.signing_steps import record_as_approved, seal, sign_minutes
@@ -251,26 +252,14 @@ class Secretary:
         assert self.page.view.pill.text == "À envoyer à 180 adhérents"
         self.click(self.page.view.main)
         assert self.app.meetings.detail(self.meeting).state is MeetingState.DRAFT
-        self.click(self.page.register.sent)
+        outbox_page = self.window.current_page()
+        assert isinstance(outbox_page, MailPage)
+        for control in (outbox_page.panel.sent_all, outbox_page.panel.posted_all):
+            if control.isVisible():
+                self.click(control.all)
+        self.window.go_to(MeetingRoute(self.meeting))
+        self.settle()
         assert self.app.meetings.detail(self.meeting).state is MeetingState.CONVENED
-
-    def read_register(self) -> tuple[ConvocationLogRow, ...]:
-        """Record a returned letter in the convocation log and return the log's rows."""
-        next(
-            a for a in self.page.record_actions.build_menu().actions() if a.text() == "Registre des convocations"
-        ).trigger()
-        self.settle()
-        register = self.page.register
-        self.fill(register.search, "Abeille Formation")
-        QTest.keyClick(register.search, Qt.Key.Key_Return)
-        self.settle()
-        register.table.setFocus()
-        QTest.keyClick(register.table, Qt.Key.Key_Home)
-        self.fill(register.reason, "N'habite plus à l'adresse")
-        self.click(register.mark)
-        register.search.clear()
-        self.settle()
-        return tuple(register.model.rows)
 
     def receive_pouvoirs(self, pairs: list[tuple[str, str]]) -> None:
         """Enter proxies from (giver, holder) member numbers with the keyboard."""
@@ -427,7 +416,7 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     who.write_resolution()
     who.enter_candidates(("Cobalt Conseil", "Cobalt Data", "Cobalt Études"))
     who.convene(tmp_path, monkeypatch)
-    issued = who.read_register()
+    issued = list_convocations(app, who.meeting)
     assert Counter(row.channel for row in issued) == {Channel.EMAIL: 120, Channel.PAPER: 59, Channel.HAND: 1}
     assert {row.issued_at.astimezone(PARIS).date() for row in issued} == {date(2027, 5, 20)}
     assert all(row.address or row.channel is Channel.HAND for row in issued)
@@ -438,9 +427,6 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     ]
     fingerprints = {sha256(file.content).hexdigest() for message in sent for file in message.files}
     assert {row.digest for row in issued} <= fingerprints
-    assert [(row.name, row.return_reason) for row in issued if row.returned_on is not None] == [
-        ("Abeille Formation", "N'habite plus à l'adresse")
-    ]
     numbers = {elector.party_id: elector.number for elector in app.live_meeting.detail(who.meeting).electors}
     members = [numbers[party_id] for party_id in who.network.members]
     who.at(9, 0, date(2027, 6, 10))

@@ -248,7 +248,7 @@ class MailComposerPage(BaseComposerPage):
         else:
             text = replace(text, attached_files=before.attached_files)
         self.correspondence = text = self.editing.apply_edits(text, loaded.changed)
-        self.recipients.set_recipients(loaded.readers, self.route.preselected_ids if self.route else ())
+        self.recipients.set_recipients(loaded.readers)
         self.senders.set_association(loaded.association, loaded.accounts_without_password)
         self.show_senders()
         self.show_enclosures(text, draft.get("ticks", {}) if before is None else self.options.enclosure_states())

@@ -15,7 +15,7 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.features.mail.rows import MailAttachment, MailingRow, MessageRow, OutgoingMessage
-from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
+from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, SENT_STATES, MessageState
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.features.mail.ui.table_columns import (
@@ -28,7 +28,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.icons import set_icon
-from secretariat.ui.list_export import build_exportable_list, export_list_to_file
+from secretariat.ui.list_export import build_exportable_list, export_list_to_file, preview_list_print
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.pdf_preview_and_printing import save_pdf, send_to_printer
@@ -209,6 +209,13 @@ class MessageListDialog(ModalDialog):
         self.search.connect_table(self.table)
         self.body.addLayout(row(self.search, self.chips, None))
         self.body.addWidget(wrap_in_card(self.table), 1)
+        self._context = context
+        self.returned = self.add_button(_("Mark as bounced"), icon="back", on=self._record_return)
+        self.add_button(
+            _("Print the list"),
+            icon="printer",
+            on=lambda: preview_list_print(context, self, build_exportable_list(self.table)),
+        )
         self.add_button(
             _("Export"),
             icon="download",
@@ -216,9 +223,24 @@ class MessageListDialog(ModalDialog):
         )
         self.add_button(_("Close"), on=self.accept)
         self.table.activated_row.connect(lambda message: open_sent_message(self, context, message))
+        self.table.current_changed.connect(lambda _message: self._update_return_button())
         self.chips.chosen.connect(self._on_filter_chosen)
         self._live = LiveQuery(self, context, read, self._show)
         self.search.setFocus()
+
+    def _update_return_button(self) -> None:
+        message = self.table.current_row()
+        # Letters have their own dialog, which asks for the post office's reason.
+        self.returned.setEnabled(
+            message is not None and message.channel is Channel.EMAIL and message.state in SENT_STATES
+        )
+
+    @needs(Permission.COMMON)
+    def _record_return(self) -> None:
+        """Record a bounce that the user read in her own mailbox."""
+        outbox = self._context.opened.outbox
+        if (message := self.table.current_row()) is not None:
+            act(self._context, lambda _progress: outbox.record_return(message.id, ""), owner=self)
 
     def _on_filter_chosen(self, key: str) -> None:
         self.model.set_filter(
@@ -227,6 +249,7 @@ class MessageListDialog(ModalDialog):
 
     def _show(self, messages: tuple[MessageRow, ...]) -> None:
         self.model.replace(messages)
+        self._update_return_button()
         self.chips.set_counts(
             {"all": len(messages), "redo": sum(message.state in NEEDS_REVIEW_STATES for message in messages)}
         )

@@ -39,7 +39,6 @@ _AVAILABLE_CHANNELS = {
     for has_address in (False, True)
 }
 _REMOVED_BY_USER: Reason = (N_("Unticked by you"), {})
-_NOT_PRESELECTED: Reason = (N_("Not in your selection"), {})
 _NO_ADDRESS: Reason = (N_("Neither e-mail nor postal address"), {})
 _MAX_NAMES, _MAX_REASONS = 3, 4
 
@@ -96,7 +95,6 @@ class RecipientSelection:
     def reset(self) -> None:
         """Clear the recipients and all changes, for a new correspondence."""
         self.all: Mapping[int, ComposerRecipient] = {}
-        self._preselected: frozenset[int] = frozenset()
         self._removed: set[int] = set()
         self._included: set[int] = set()
         self._channels: dict[int, DeliveryChannels] = {}
@@ -105,9 +103,9 @@ class RecipientSelection:
             int, tuple[DeliveryChannels, RecipientExclusion | None]
         ] = {}  # lists may have thousands of rows
 
-    def set_recipients(self, recipients: Mapping[int, ComposerRecipient], preselected: Iterable[int] = ()) -> None:
-        """Replace the recipients, keeping the user's changes. If ids are preselected, the rest is excluded."""
-        self.all, self._preselected = recipients, frozenset(preselected)
+    def set_recipients(self, recipients: Mapping[int, ComposerRecipient]) -> None:
+        """Replace the recipients, keeping the user's changes."""
+        self.all = recipients
         self._status_cache.clear()
 
     def set_errors(self, errors: Mapping[int, Reason]) -> None:
@@ -153,8 +151,6 @@ class RecipientSelection:
                 addressee.exclusion_reason,
                 ExclusionRemedy.INCLUDE if addressee.may_be_included else ExclusionRemedy.CORRECT,
             )
-        if self._is_outside_preselection(party_id) and party_id not in self._included:
-            return RecipientExclusion(recipient, _NOT_PRESELECTED, ExclusionRemedy.INCLUDE)
         if party_id in self._removed:
             return RecipientExclusion(recipient, _REMOVED_BY_USER, ExclusionRemedy.PUT_BACK)
         if not channels:
@@ -162,9 +158,6 @@ class RecipientSelection:
         if party_id in self._errors:
             return RecipientExclusion(recipient, self._errors[party_id], ExclusionRemedy.COMPLETE)
         return None
-
-    def _is_outside_preselection(self, party_id: int) -> bool:
-        return bool(self._preselected) and party_id not in self._preselected
 
     def is_selected(self, recipient: ComposerRecipient) -> bool:
         return self._get_status(recipient)[1] is None
@@ -199,11 +192,7 @@ class RecipientSelection:
                 self._removed.add(recipient.id)
                 continue
             self._removed.discard(recipient.id)
-            if (
-                self._is_outside_preselection(recipient.id)
-                if recipient.addressee.exclusion_reason is None
-                else recipient.addressee.may_be_included
-            ):
+            if recipient.addressee.exclusion_reason is not None and recipient.addressee.may_be_included:
                 self._included.add(recipient.id)
 
     # Channels

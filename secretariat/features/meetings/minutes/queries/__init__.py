@@ -76,7 +76,7 @@ from secretariat.features.meetings.rules.subjects_and_standard_resolutions impor
     AgendaSubject,
     get_standard_resolution_text,
 )
-from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.text import format_notice_warning, format_reasons
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.features.meetings.voting.queries import (
     add_advance_voters,
@@ -180,7 +180,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         is_remote_possible=bool(meeting.video_link),
         failed_on=meeting_queries.find_failed_quorum_date(session, meeting),
         convened_on=days,
-        last_sending_on=None if detail.meeting.sending.is_advised else detail.meeting.sending.last_on,
+        notice_warning=format_notice_warning(detail.meeting),
         channels=channels,
         is_convened_verbally=not channels and meeting.convened_way == VERBAL_CONVOCATION,
         documents=detail.meeting.attached_titles,

@@ -120,8 +120,8 @@ def compute_minutes_checks(
     text, is_linked = _normalize_for_search(render_minutes(facts, body, entries)), is_linked_to_facts(facts, body)
     results = list(_iter_meeting_checks(facts, text))
     results += (_build_rewording_check(entry) for entry in apply_rewordings(body, entries) if entry.is_outdated)
-    if context is not None and facts.last_sending_on is not None:
-        results += _iter_notice_checks(facts, facts.last_sending_on)
+    if context is not None and facts.notice_warning:
+        results.append(_build_notice_check(facts.notice_warning))
     for item in () if facts.has_failed else facts.all_items:
         for resolution in item.resolutions:
             results += _iter_resolution_checks(
@@ -223,17 +223,10 @@ def _build_rewording_check(entry: MinutesEntry) -> MinutesCheck:
     )
 
 
-def _iter_notice_checks(facts: MeetingFacts, last_on: date) -> Iterator[MinutesCheck]:
-    """Warn about a late convocation. It may be true, so it does not block signing."""
-    sent_on = min(facts.convened_on, default=None)
-    if sent_on is not None and sent_on > last_on:
-        message = _(
-            "sent on {date}, after the deadline of {last}", date=format_date(sent_on), last=format_date(last_on)
-        )
-        yield replace(
-            _build_check(N_("the notice period set by the statutes"), False, MinutesFixTarget.TEXT, hint=message),
-            is_required=False,
-        )
+def _build_notice_check(warning: str) -> MinutesCheck:
+    """Warn about a late convocation. It may be true, so it does not block finishing."""
+    check = _build_check(N_("sufficient notice of the meeting"), False, MinutesFixTarget.TEXT, hint=warning)
+    return replace(check, is_required=False)
 
 
 def _format_item_hint(item: ItemFact, *more: str) -> str:

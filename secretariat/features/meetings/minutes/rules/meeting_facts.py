@@ -365,7 +365,7 @@ class MeetingFacts:
     quorum: QuorumFact | None = None
     # None was applied, and the user did not confirm that none is required.
     is_quorum_unknown: bool = False
-    last_sending_on: date | None = None  # where the statutes set a notice
+    notice_warning: str = ""  # for the checks; it is not printed
     has_failed: bool = False
     second_gap_days: int = 15
     notes: tuple[NoteFact, ...] = ()

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QFrame, QWidget
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.text import format_notice_warning
 from secretariat.features.meetings.ui.labels_and_status_pills import format_short_title
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
 from secretariat.features.meetings.voting.rules.enums import VotingMethod
@@ -56,6 +57,8 @@ class LiveMeetingHeader(QFrame):
         )
         self.title = ElidedLabel("", "strong")
         self.venue = ElidedLabel("", "small")
+        self.notice_warning = ElidedLabel("", "small")
+        self.notice_warning.setProperty("tone", "warn")
         self.pill = Pill()
         self.clock = label("", "sub")
         self.agenda = icon_button("list", _("Agenda"), on=self.agenda_requested.emit, kind="secondary", key="F4")
@@ -69,7 +72,7 @@ class LiveMeetingHeader(QFrame):
         bar = row(
             self.leave,
             separator,
-            (column(self.title, self.venue, spacing=0), 1),
+            (column(self.title, self.venue, self.notice_warning, spacing=0), 1),
             self.pill,
             ThemedIcon("clock", "text2", 16),
             self.clock,
@@ -98,6 +101,7 @@ class LiveMeetingHeader(QFrame):
         if detail.meeting.video_link:
             venue = _("{place} and video link", place=venue) if venue else _("By video link")
         self.venue.setText(" · ".join(part for part in (self._association, venue) if part))
+        self.notice_warning.setText(format_notice_warning(detail.meeting))
         if detail.closed_at is not None:
             text = (
                 _("Closed without a quorum at {time}")
@@ -152,7 +156,9 @@ class LiveMeetingHeader(QFrame):
         self.projector_button.setText("" if self._is_narrow else _("Projector view"))
         self.projector_button.setAccessibleName(_("Projector view"))
         self.projector_button.setToolTip(_("Projector view"))
-        self.venue.setVisible(not self._is_narrow)
+        has_warning = bool(self.notice_warning.whole_text())
+        self.notice_warning.setVisible(has_warning)
+        self.venue.setVisible(not self._is_narrow and not has_warning)
         pause_text = _("Resume") if self._live is not None and self._live.is_paused else _("Suspend")
         self.pause.setText("" if self._is_narrow else pause_text)
         self.pause.setAccessibleName(pause_text)

@@ -273,7 +273,7 @@ class MissingItemsPanel(Panel):
                 self._missing_layout.addWidget(item_button := _MissingItemButton(index + 1, check))
                 item_button.clicked.connect(partial(self._on_item_clicked, index))
         self._keys.setVisible(bool(missing))
-        self._count.setText(ngettext("{count} check passed", "{count} checks passed", len(met)))
+        self._count.setText(ngettext("{count} detail is filled in", "{count} details are filled in", len(met)))
         self._met_texts = [check.text for check in met]
         self._show_met()
 
