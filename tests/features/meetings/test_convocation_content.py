@@ -114,7 +114,10 @@ def test_a_woman_who_is_the_member_herself_is_a_chere_adherente(app: Application
     assert next(text for name, text in salutations.items() if "Cœur" in name) == "Madame, chère adhérente,"
 
 
-@pytest.mark.parametrize(("due_on", "ending"), [(None, "."), (date(2027, 6, 20), " au plus tard le 20 juin 2027.")])
+@pytest.mark.parametrize(
+    ("due_on", "ending"),
+    [(None, " au plus tard le 17 juin 2027."), (date(2027, 6, 20), " au plus tard le 20 juin 2027.")],
+)
 def test_the_letter_says_how_to_stand_and_to_read_the_accounts(
     app: Application, due_on: date | None, ending: str
 ) -> None:

@@ -372,7 +372,7 @@ def test_the_meeting_is_convened_once_the_sending_is_noted(
     assert routes == [MailingRoute(mailing.id)]
     app.outbox.mark_sent(mailing.id)
     settle()
-    assert page.view.pill.text == "Convoquée"
+    assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
     menu = page.record_actions.build_menu()
     (submenu,) = (child for child in menu.findChildren(QMenu) if child.title() == "Convocations envoyées")
     submenu.actions()[0].trigger()
