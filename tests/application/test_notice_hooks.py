@@ -200,8 +200,16 @@ def test_a_resolution_follows_its_point_unless_it_has_words_of_its_own(app: Appl
     assert (last_resolution.title, last_resolution.text, heard[-1].notices) == ("Budget revu", "120 000 €.", ())
     app.voting.save_resolution(
         SaveResolution(
-            meeting_id=meeting, resolution_id=last_resolution.id, title="Budget 2028", agenda_item_id=point.item_id
+            meeting_id=meeting,
+            resolution_id=last_resolution.id,
+            title="Budget 2028",
+            text="90 000 €.",
+            agenda_item_id=point.item_id,
         )
+    )
+    assert [item.details for item in app.meetings.detail(meeting).agenda if item.id == point.item_id] == ["90 000 €."]
+    app.voting.save_resolution(
+        SaveResolution(meeting_id=meeting, title="Salon", text="Oui.", agenda_item_id=point.item_id)
     )
     app.meetings.save_agenda_item(replace(point, title="Budget voté", details="120 000 €."))
     assert "le modifier aussi" in heard[-1].notices[0]

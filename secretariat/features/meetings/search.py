@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from datetime import date, datetime
 from typing import TYPE_CHECKING, NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import case, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
@@ -147,7 +147,9 @@ def iter_decision_entries(session: Session, _now: datetime, _today: date) -> Ite
     outcomes: dict[tuple[int, str], str] = {}
     for load_outcomes in RESOLUTION_OUTCOMES.enabled(load_enabled_features(session)):
         outcomes |= load_outcomes(session)
-    votes = select(Resolution.id, Resolution.meeting_id, Resolution.state, Resolution.title, Resolution.text)
+    voted_text = case((Resolution.has_item_text, MeetingAgendaItem.details), else_=Resolution.own_text)
+    votes = select(Resolution.id, Resolution.meeting_id, Resolution.state, Resolution.title, voted_text)
+    votes = votes.outerjoin(Resolution.item)
     for id_, meeting_id, state, title, text in session.execute(votes.order_by(Resolution.id)):
         meeting = meetings_by_id[meeting_id]
         outcome = (state is ResolutionState.ADOPTED and outcomes.get((id_, text))) or _(state.label)

@@ -17,12 +17,11 @@ from secretariat.features.meetings.minutes.commands import (
     StatedBallots,
     StatedCandidate,
     TypeUpElection,
-    WriteTopic,
 )
 from secretariat.features.meetings.minutes.documents import build_votes_csv
 from secretariat.features.meetings.minutes.rules.meeting_facts import ResolutionFact
 from secretariat.features.meetings.minutes.rules.vote_text import format_short_result
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules import AttendanceStatus, Ballot
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
@@ -30,6 +29,8 @@ from secretariat.features.meetings.voting.rules.stated_result import StatedResul
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.setup_cache import cached_setup
+
+BUDGET_TEXT = "Le budget est porté à 900 euros."
 
 
 @dataclass
@@ -86,8 +87,8 @@ def _begin_minutes(app: Application) -> tuple[int, list[int], int, int]:
     command = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today - timedelta(days=11), starts=None)
     meeting = app.meetings.save_meeting(command)
     budget, election = (
-        app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=title))
-        for title in ("Budget", "Élection du conseil")
+        app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=title, details=text))
+        for title, text in (("Budget", BUDGET_TEXT), ("Élection du conseil", ""))
     )
     present = RecordPresence(meeting_id=meeting, presence=AttendanceStatus.PRESENT, party_id=people[0])
     app.meetings.record_presences(people, present)
@@ -190,8 +191,8 @@ def test_an_election_keeps_its_two_rounds_and_refuses_too_many_votes(assembly: A
 
 def test_topics_are_added_and_renamed_from_the_minutes(assembly: Assembly) -> None:
     minutes = assembly.app.minutes
-    minutes.write_topic(WriteTopic(meeting_id=assembly.id, title="Concert", after_id=assembly.budget))
-    minutes.write_topic(WriteTopic(meeting_id=assembly.id, title="Budget 2027", item_id=assembly.budget))
+    minutes.write_topic(SaveAgendaItem(meeting_id=assembly.id, title="Concert", position=2, ballot=Ballot.NONE))
+    minutes.write_topic(SaveAgendaItem(meeting_id=assembly.id, title="Budget 2027", item_id=assembly.budget))
     minutes.drop_result(assembly.id, assembly.budget)
     assert [(item.title, item.awaited is not None) for item in minutes.facts(assembly.id).items] == [
         ("Budget 2027", False),

@@ -15,6 +15,7 @@ down_revision = "0043"
 
 
 def upgrade() -> None:
+    _share_resolution_texts()
     _convert_votes_between_texts()
 
 
@@ -110,3 +111,15 @@ def _describe_former_tally(question: dict[str, Any], tally: dict[str, int]) -> I
     for key, label in labels.items():
         if tally.get(key):
             yield _("{name}: {title}", name=label, title=tally[key])
+
+
+def _share_resolution_texts() -> None:
+    """Let the resolutions still to be voted read their text from their agenda item, if it is the same."""
+    op.add_column("resolution", sa.Column("has_item_text", sa.Boolean(), nullable=False, server_default=sa.false()))
+    # The unused copy stays in its column, where the undo journal expects it.
+    op.execute(
+        "UPDATE resolution SET has_item_text = TRUE WHERE state = 'pending' AND election_id IS NULL"
+        " AND text = (SELECT details FROM agenda_item WHERE agenda_item.id = resolution.agenda_item_id)"
+        " AND id IN (SELECT MIN(id) FROM resolution GROUP BY agenda_item_id)"
+        " AND meeting_id IN (SELECT id FROM meeting WHERE minutes_state IN ('none', 'draft'))"
+    )

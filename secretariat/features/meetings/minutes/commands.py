@@ -147,22 +147,6 @@ class TypeUpElection:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class WriteTopic:
-    """Rename the agenda item ``item_id`` from the minutes, or add one after ``after_id`` (first if None)."""
-
-    meeting_id: int
-    title: str
-    presenter: str = ""
-    item_id: int | None = None
-    after_id: int | None = None
-    over: tuple[str, str] | None = None  # The stored title and presenter, to detect concurrent edits.
-
-    def __post_init__(self) -> None:
-        if not self.title.strip():
-            raise ValidationError({"title": UserError(N_("Give the item a title."))})
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class CorrectRollCall:
     """Correct a voter's choice in a roll call, whether cast in person or by proxy."""
 

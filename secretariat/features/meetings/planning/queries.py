@@ -35,8 +35,8 @@ def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> Meetin
         select(Election.id, Election.agenda_item_id).where(Election.meeting_id == meeting.id)
     ).all()
     elections, items_with_election = [row.id for row in election_rows], {row.agenda_item_id for row in election_rows}
-    texts = select(Resolution.agenda_item_id).where(Resolution.meeting_id == meeting.id, Resolution.text != "")
-    items_with_text = set(session.scalars(texts))
+    resolutions = session.scalars(select(Resolution).where(Resolution.meeting_id == meeting.id))
+    items_with_text = {resolution.agenda_item_id for resolution in resolutions if resolution.text}
     unprepared = [
         item
         for item in agenda

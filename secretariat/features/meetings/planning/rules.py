@@ -250,14 +250,16 @@ def compute_agenda_years(kind: MembershipYearKind, start_month: int, held_on: da
     """Return the year labels of an assembly's reports (``past_year``), budget (``year``) and dues (``next_year``).
 
     An assembly reports on the last completed year. In the last three months of a season, such as June for a September
-    season, it reports on the season that is ending, and votes both the budget and the dues of the next.
+    season, it reports on the season that is ending, and votes both the budget and the dues of the next. So does
+    an assembly held in December of a calendar year.
     """
 
     def compute_period(months_later: int) -> MembershipPeriod:
         return compute_membership_period(kind, start_month, add_months(held_on, months_later))
 
     previous, current, following = (compute_period(months) for months in (-12, 0, 12))
-    if current.starts_on.month != 1 and compute_period(_END_OF_SEASON_MONTHS) != current:
+    closing_months = 1 if current.starts_on.month == 1 else _END_OF_SEASON_MONTHS
+    if compute_period(closing_months) != current:
         return {"past_year": current.label, "year": following.label, "next_year": following.label}
     return {"past_year": previous.label, "year": current.label, "next_year": following.label}
 

@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import date
 
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import load_attachment_content, store_attachment
+from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.rules import MeetingKind
@@ -18,12 +21,17 @@ from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.features.meetings.rules import AssemblyPart, Ballot, DocumentState, MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
+    AgendaSubject,
+    guess_subject,
+    omit_standard_text,
+)
 from secretariat.features.meetings.service.base_and_state_checks import (
     MeetingsServiceBase,
     check_meeting_editable,
     check_minutes_not_signed,
 )
+from secretariat.features.meetings.voting.models import Resolution
 
 _CLOSING_SUBJECTS = (AgendaSubject.FORMALITIES, AgendaSubject.QUESTIONS)
 
@@ -43,30 +51,10 @@ class AgendaActions(MeetingsServiceBase):
 
     def save_agenda_item(self, command: SaveAgendaItem) -> int:
         """Add or change an agenda item and return its id. An item added after convening is late (AG-10)."""
-        title = collapse_spaces(command.title)
-        message = N_("Agenda item “{title}” changed") if command.item_id else N_("Agenda item “{title}” added")
-        with self._store.write(message, title=title) as unit:
+        with self._store.write("") as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             check_meeting_editable(meeting)
-            if command.item_id is not None:
-                item = unit.get(MeetingAgendaItem, command.item_id)
-                if title != item.title:
-                    check_agenda_not_fixed(meeting)
-                subject = command.subject or item.subject
-                overrides = {"part": command.part or item.part, "about": item.about if subject is item.subject else ""}
-                unit.save(MeetingAgendaItem, item.id, command, subject=subject, position=item.position, **overrides)
-                renumber_agenda_items(queries.load_agenda_records(unit.session, meeting.id))
-                _check_subject_allowed(unit.session, meeting, item)
-                return item.id
-            check_agenda_not_fixed(meeting)
-            items = queries.load_agenda_records(unit.session, meeting.id)
-            item = MeetingAgendaItem(**MeetingAgendaItem.column_values(command))
-            item.part, item.is_late = command.part or AssemblyPart.ORDINARY, meeting.state is not MeetingState.DRAFT
-            item.subject = command.subject or guess_subject(title)
-            index = _find_default_index(items, item) if command.position is None else max(0, command.position - 1)
-            renumber_agenda_items([*items[:index], item, *items[index:]])
-            _check_subject_allowed(unit.session, meeting, unit.add(item))
-            return item.id
+            return store_agenda_item(unit, meeting, command, self._today(unit)).id
 
     def move_agenda_item(self, item_id: int, position: int, version: int | None = None) -> None:
         """Move an agenda item to another position, counted from 1."""
@@ -124,6 +112,93 @@ class AgendaActions(MeetingsServiceBase):
             unit.label(N_("Document “{title}” removed"), title=document.title)
             check_minutes_not_signed(unit.get(Meeting, document.meeting_id))
             unit.delete(document)
+
+
+def store_agenda_item(unit: WriteUnit, meeting: Meeting, command: SaveAgendaItem, today: date) -> MeetingAgendaItem:
+    """Add or change an agenda item, before the meeting or from its minutes, and label the action."""
+    message = N_("Agenda item “{title}” changed") if command.item_id else N_("Agenda item “{title}” added")
+    unit.label(message, title=collapse_spaces(command.title))
+    if command.item_id is None:
+        item = _add_item(unit, meeting, command, today)
+    else:
+        item = unit.get(MeetingAgendaItem, command.item_id)
+        _change_item(unit, meeting, item, command, today)
+    _check_subject_allowed(unit.session, meeting, item)
+    return item
+
+
+def _add_item(unit: WriteUnit, meeting: Meeting, command: SaveAgendaItem, today: date) -> MeetingAgendaItem:
+    check_agenda_not_fixed(meeting)
+    items = queries.load_agenda_records(unit.session, meeting.id)
+    item = MeetingAgendaItem(**MeetingAgendaItem.column_values(command))
+    item.part = command.part or AssemblyPart.ORDINARY
+    item.subject = command.subject or guess_subject(item.title)
+    item.is_late = _is_agenda_announced(unit.session, meeting, today)
+    index = _find_default_index(items, item) if command.position is None else max(0, command.position - 1)
+    renumber_agenda_items([*items[:index], item, *items[index:]])
+    return unit.add(item)
+
+
+def _change_item(
+    unit: WriteUnit, meeting: Meeting, item: MeetingAgendaItem, command: SaveAgendaItem, today: date
+) -> None:
+    title = collapse_spaces(command.title)
+    subject = command.subject or item.subject
+    details = command.details.strip()
+    if title != item.title:
+        check_agenda_not_fixed(meeting)
+        if subject is item.subject:
+            subject = _ask_for_subject(item, title)
+    values: dict[str, object] = {"subject": subject, "part": command.part or item.part, "position": item.position}
+    if subject is not item.subject:
+        values["about"] = ""
+        # The standard text of the former subject would be false, and nobody has read that of the new one.
+        if details == item.details:
+            details = omit_standard_text(details)
+        # Until the day, a corrected convocation can still announce the new subject.
+        if title != item.title and meeting.held_on <= today:
+            values["is_late"] = item.is_late or _is_agenda_announced(unit.session, meeting, today)
+    if details != item.details and meeting.state is MeetingState.OPEN:
+        _check_text_not_voted(unit.session, item)
+    unit.save(MeetingAgendaItem, item.id, command, details=details, **values)
+    renumber_agenda_items(queries.load_agenda_records(unit.session, meeting.id))
+
+
+def _ask_for_subject(item: MeetingAgendaItem, title: str) -> AgendaSubject:
+    """Return the subject of a renamed item, asking the user if the new title suggests another one."""
+    suggested = guess_subject(title)
+    if suggested in (item.subject, guess_subject(item.title)):
+        return item.subject
+    answers = [(suggested, _("Change the type")), (item.subject, _("Keep the type"))]
+    if suggested is AgendaSubject.OTHER:  # A title without any keyword is weak evidence.
+        answers.reverse()
+    (proposed, proposed_label), (alternative, alternative_label) = answers
+    question = ActionQuestion(
+        title=_("Change the type of this item?"),
+        text=_(
+            "This item is of type “{former}”, but its new title suggests “{suggested}”. The type sets the majority "
+            "and what is declared to the prefecture.",
+            former=_(item.subject.label),
+            suggested=_(suggested.label),
+        ),
+        proposed=proposed_label,
+        alternative=alternative_label,
+    )
+    return alternative if chooses_alternative(question) else proposed
+
+
+def _is_agenda_announced(session: Session, meeting: Meeting, today: date) -> bool:
+    """Return whether the members received the agenda as it is stored."""
+    if meeting.held_on >= today and meeting.state is not MeetingState.CLOSED:
+        return meeting.state is not MeetingState.DRAFT
+    # A past agenda may have been typed afterwards: only convocations issued here tell what was announced.
+    return queries.load_meeting_detail(session, meeting, meeting.held_on).issued_count > 0
+
+
+def _check_text_not_voted(session: Session, item: MeetingAgendaItem) -> None:
+    resolutions = load_records_by(session, Resolution.agenda_item_id, item.id)
+    if any(resolution.has_item_text and resolution.is_recorded_live for resolution in resolutions):
+        raise UserError(N_("This text was already put to the vote. Correct it in the minutes."))
 
 
 def insert_agenda_item(unit: WriteUnit, meeting: Meeting, item: MeetingAgendaItem) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, time
+from fractions import Fraction
 
 from secretariat.core.i18n import N_, _, get_language, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
@@ -352,18 +353,19 @@ _MAJORITY_BASES: Mapping[MajorityBase, str] = {
 
 def format_majority(statutes: Statutes) -> str:
     """Describe the required majority, e.g. « plus de la moitié des suffrages exprimés » (AG-24)."""
-    fraction, base = statutes.majority, _(_MAJORITY_BASES[statutes.majority_base])
-    if fraction is None or not statutes.specifies_majority:
+    fraction = statutes.majority if statutes.specifies_majority else None
+    return format_majority_share(fraction, statutes.majority_base, is_strict=statutes.majority_is_strict)
+
+
+def format_majority_share(fraction: Fraction | None, majority_base: MajorityBase, *, is_strict: bool) -> str:
+    """Describe a majority from its terms; None is the simple majority."""
+    if fraction is None:
         return _("more votes for than against")
+    base = _(_MAJORITY_BASES[majority_base])
     if fraction == 1:
         return _("unanimity of {base}", base=base)
-    fraction_label = format_fraction(fraction)
-    share = (
-        _("more than {fraction}", fraction=fraction_label)
-        if statutes.majority_is_strict
-        else _("at least {fraction}", fraction=fraction_label)
-    )
-    return _("{share} of {base}", share=share, base=base)
+    share = N_("more than {fraction}") if is_strict else N_("at least {fraction}")
+    return _("{share} of {base}", share=_(share, fraction=format_fraction(fraction)), base=base)
 
 
 def format_majorities(statutes: Statutes, dissolving: Statutes | None) -> str:

@@ -11,24 +11,17 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, get_choice_labels, pgettext
+from secretariat.core.i18n import _, pgettext
 from secretariat.features.association.date_warnings import check_upcoming_date
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.rows import CommitteeRow
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings.commands import VENUE_FIELDS, SaveAgendaItem, SaveDocument, SaveMeeting
+from secretariat.features.meetings.commands import VENUE_FIELDS, SaveDocument, SaveMeeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.planning.text import format_carried_proxies, format_second_meeting_dates
 from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
-from secretariat.features.meetings.rules import BALLOT_LABELS, Ballot
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
-    AgendaSubject,
-    get_default_ballot,
-    get_standard_resolution_text,
-    guess_subject,
-    omit_standard_text,
-)
+from secretariat.features.meetings.ui.agenda_item_fields import AgendaItemFields
 from secretariat.features.meetings.ui.labels_and_status_pills import list_meeting_kinds
 from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.ui.actions import submit_form_command
@@ -38,7 +31,7 @@ from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.form_to_command import build_command_from_form
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
@@ -248,95 +241,21 @@ class MeetingEditor(RecordEditor):
 
 
 class AgendaItemEditor(RecordEditor):
-    """Edit an agenda item and emit a ``SaveAgendaItem``.
+    """Edit an agenda item beside its meeting and emit a ``SaveAgendaItem``."""
 
-    The subject of a new item is guessed from its title until the user picks one.
-    """
-
-    def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
-        self._meeting_id = 0
-        self._kind, self._is_secret = MeetingKind.ORDINARY, False
-        self._item: AgendaRow | None = None
-        self._guessed_subject = AgendaSubject.OTHER
-        form, title, self._text = FormWidget(), QLineEdit(), QPlainTextEdit()
-        self._subject, self._ballot = (
-            EnumField(AgendaSubject, get_choice_labels(AgendaSubject)),
-            EnumField(Ballot, BALLOT_LABELS),
-        )
-        self.standard_text_button = button(
-            _("Insert the standard text"), "link", compact=True, on=self._insert_standard_text
-        )
-        self._standard_text_row = wrap_layout(row(self.standard_text_button, None))
-        form.add("title", _("Title"), title, required=True)
-        form.add("subject", _("Item type"), self._subject)
-        form.add("presenter", _("Presented by"), QLineEdit())
-        form.add("ballot", _("Decision"), self._ballot)
-        form.add_widget(self._standard_text_row)
-        form.add("details", _("Text of the resolution or details"), self._text)
+    def __init__(self, context: UiContext) -> None:
+        form = FormWidget()
+        self.item_fields = AgendaItemFields(context, form, QLineEdit())
         super().__init__(
-            form, self._build_command, title=_("Agenda item"), verb=_("Save"), drafts=drafts, parent=parent
+            form, self.item_fields.build_command, title=_("Agenda item"), verb=_("Save"), drafts=context.drafts
         )
-        title.textEdited.connect(self._guess_subject)
-        self._text.textChanged.connect(self._update_standard_text_button)
-        for field in (self._subject, self._ballot):
-            field.currentIndexChanged.connect(self._on_subject_changed)
 
     def open_item(self, detail: MeetingDetail, item: AgendaRow | None) -> None:
         """Fill the form with an agenda item, or start a new one if ``item`` is None."""
-        self._meeting_id, self._kind, self._item, self._guessed_subject = (
-            detail.id,
-            detail.kind,
-            item,
-            AgendaSubject.OTHER,
-        )
-        self._is_secret = detail.statutes.elections_are_secret
-        values = dict.fromkeys(self.form.fields) | {"ballot": Ballot.OPEN, "subject": AgendaSubject.OTHER}
-        if item is not None:
-            values = {key: getattr(item, key) for key in self.form.fields}
-        name = f"item:{item.id}" if item else f"item:new:{detail.id}"
-        self.begin(values, title=_("Edit the agenda item") if item else _("New item"), draft_name=name)
-        self._update_standard_text_button()
-
-    def _guess_subject(self, title: str) -> None:
-        if self._item is None and self._subject.value() is self._guessed_subject:
-            before, self._guessed_subject = self._guessed_subject, guess_subject(title)
-            self._subject.set_value(self._guessed_subject)
-            if self._ballot.value() is self._get_default_ballot(before):
-                self._ballot.set_value(self._get_default_ballot(self._guessed_subject))
-
-    def _get_default_ballot(self, subject: AgendaSubject) -> Ballot:
-        return get_default_ballot(subject, Ballot.OPEN, elections_are_secret=self._is_secret)
-
-    def _get_standard_text(self) -> str:
-        return (
-            ""
-            if self._ballot.value() is Ballot.NONE
-            else get_standard_resolution_text(self._subject.value(), self._kind)
-        )
-
-    def _on_subject_changed(self) -> None:
-        """Replace a standard text when the user changes the subject or ballot; keep a custom text."""
-        typed = self._text.toPlainText()
-        is_user_change = self._subject.hasFocus() or self._ballot.hasFocus()
-        if is_user_change and typed and not omit_standard_text(typed):
-            self._insert_standard_text()
-        self._update_standard_text_button()
-
-    def _update_standard_text_button(self) -> None:
-        self._standard_text_row.setVisible(bool(self._get_standard_text()) and not self._text.toPlainText().strip())
-        self.standard_text_button.setToolTip(self._get_standard_text())
-
-    def _insert_standard_text(self) -> None:
-        if self.standard_text_button.hasFocus():
-            self._text.setFocus()
-        self._text.setPlainText(self._get_standard_text())
-
-    def _build_command(self, values: dict[str, Any]) -> SaveAgendaItem:
-        return SaveAgendaItem(
-            **values,
-            meeting_id=self._meeting_id,
-            item_id=self._item.id if self._item else None,
-            version=self._item.version if self._item else None,
+        self.begin(
+            self.item_fields.prepare(detail, item),
+            title=_("Edit the agenda item") if item else _("New item"),
+            draft_name=f"item:{item.id}" if item else f"item:new:{detail.id}",
         )
 
 

@@ -551,7 +551,7 @@ class MeetingsPage(Page, ScanHandler):
         """Return the agenda item editor."""
         from secretariat.features.meetings.ui.meeting_forms import AgendaItemEditor
 
-        return self._connect_editor(AgendaItemEditor(self.context.drafts), self.editing.save_item)
+        return self._connect_editor(AgendaItemEditor(self.context), self.editing.save_item)
 
     @cached_property
     def document_editor(self) -> DocumentTitleEditor:

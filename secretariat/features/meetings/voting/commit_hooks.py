@@ -14,7 +14,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
 from secretariat.db.model_base import Base
-from secretariat.db.statement_cache import find_record_by
+from secretariat.db.statement_cache import find_record_by, load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.live_meeting.models import LiveMeeting
 from secretariat.features.meetings.models import MeetingAgendaItem
@@ -105,12 +105,6 @@ def _iter_opened_votes(unit: WriteUnit) -> Iterator[tuple[int, datetime | None]]
             yield unit.get(Election, round_.election_id).meeting_id, round_.opened_at
 
 
-_ITEM_TO_RESOLUTION_FIELDS = {
-    MeetingAgendaItem.title.key: Resolution.title.key,
-    MeetingAgendaItem.details.key: Resolution.text.key,
-}
-
-
 def build_vote_notices(unit: WriteUnit) -> Iterator[str]:
     """Propagate agenda changes to votes, and yield notices about votes that need the user's attention.
 
@@ -123,30 +117,23 @@ def build_vote_notices(unit: WriteUnit) -> Iterator[str]:
 
 
 def _sync_with_agenda_items(unit: WriteUnit) -> Iterator[str]:
-    """Copy agenda item changes to votes that had the item's wording, and yield notices for the others."""
-    for item_id, (before, after) in unit.find_changed_rows(MeetingAgendaItem, *_ITEM_TO_RESOLUTION_FIELDS).items():
-        for election in _load_unclosed_elections(unit, item_id) if "title" in before else ():
+    """Copy an agenda item's title and secrecy to its votes, and yield notices for those that do not follow."""
+    wording = (MeetingAgendaItem.title.key, MeetingAgendaItem.details.key)
+    for item_id, (before, after) in unit.find_changed_rows(MeetingAgendaItem, *wording).items():
+        if not before:
+            continue
+        for election in load_records_by(unit.session, Election.agenda_item_id, item_id) if "title" in before else ():
             if election.title == before["title"]:
                 election.title = after["title"]
-            elif election.title != after["title"]:
+            elif election.title != after["title"] and not election.is_closed:
                 yield _(
                     "The title of the election “{title}” has not changed. Remember to edit it too.",
                     title=election.title,
                 )
-        for resolution in _load_pending_resolutions(unit, item_id) if before else ():
-            changes = {
-                resolution_field: (before[item_field], after[item_field])
-                for item_field, resolution_field in _ITEM_TO_RESOLUTION_FIELDS.items()
-                if item_field in after
-            }
-            same = {name: new for name, (old, new) in changes.items() if getattr(resolution, name) == old}
-            for name, new in same.items():
-                setattr(resolution, name, new)
-            has_own_text = len(same) < len(changes) or resolution.text not in (
-                "",
-                unit.get(MeetingAgendaItem, item_id).details,
-            )
-            if has_own_text and resolution.election_id is None:
+        for resolution in load_records_by(unit.session, Resolution.agenda_item_id, item_id):
+            if resolution.title == before.get("title"):
+                resolution.title = after["title"]
+            if "details" in before and not resolution.has_item_text and resolution.election_id is None:
                 yield _(
                     "The text of resolution {number} has not changed. Remember to edit it too, as it is the one put "
                     "to the vote.",
@@ -192,19 +179,32 @@ def _make_secret(unit: WriteUnit, item_id: int) -> Iterator[str]:
 
 def _build_changed_question_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield notices about texts changed and candidates added after ballots were imported."""
-    for id_, (before, after) in unit.find_changed_rows(Resolution, Resolution.text.key).items():
-        has_changed = before.get("text") and before["text"].split() != after["text"].split()
-        if has_changed and has_imported_ballots(unit.session, OnlineBox.resolution_id, id_):
-            resolution = unit.get(Resolution, id_)
-            if resolution.state is ResolutionState.PENDING:
-                yield _(
-                    "Votes were already cast on the former text of resolution {number}. The chair will decide whether"
-                    " they count.",
-                    number=resolution.number,
-                )
+    for resolution, former in _find_former_texts(unit).items():
+        has_changed = resolution.state is ResolutionState.PENDING and former.split() != resolution.text.split()
+        if former and has_changed and has_imported_ballots(unit.session, OnlineBox.resolution_id, resolution.id):
+            yield _(
+                "Votes were already cast on the former text of resolution {number}. The chair will decide whether"
+                " they count.",
+                number=resolution.number,
+            )
     for before, after in unit.find_changed_rows(Candidate, Candidate.election_id.key).values():
         if not before and has_imported_ballots(unit.session, OnlineBox.election_id, after["election_id"]):
             yield _("Votes were cast in advance in this election before {name} became a candidate.", name=after["name"])
+
+
+def _find_former_texts(unit: WriteUnit) -> dict[Resolution, str]:
+    """Return the text that resolutions had before this action changed it, on them or on their agenda item."""
+    texts = {}
+    for item_id, (before, _after) in unit.find_changed_rows(MeetingAgendaItem, MeetingAgendaItem.details.key).items():
+        for resolution in _load_pending_resolutions(unit, item_id) if "details" in before else ():
+            if resolution.has_item_text:
+                texts[resolution] = before["details"]
+    for id_, (before, _after) in unit.find_changed_rows(Resolution, "text").items():
+        if "text" in before:
+            resolution = unit.get(Resolution, id_)
+            item = resolution.item
+            texts[resolution] = item.details if item and before.get("has_item_text") else before["text"]
+    return texts
 
 
 def _build_lapsed_proxy_notices(unit: WriteUnit) -> Iterator[str]:

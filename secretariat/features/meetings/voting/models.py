@@ -3,13 +3,14 @@
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import ForeignKey, Text, UniqueConstraint
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy import ForeignKey, Text, UniqueConstraint, false
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, Json, UtcDateTime
 from secretariat.db.model_base import Record
 from secretariat.features.association.rules import MajorityBase, TieBreak
+from secretariat.features.meetings.models import MeetingAgendaItem
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.voting.rules.enums import (
     BallotChoice,
@@ -37,7 +38,8 @@ class Resolution(Record):
     number: Mapped[int]
     part: Mapped[AssemblyPart] = mapped_column(EnumType(AssemblyPart), default=AssemblyPart.ORDINARY)
     title: Mapped[str]
-    text: Mapped[str] = mapped_column(Text, default="")
+    own_text: Mapped[str] = mapped_column("text", Text, default="")
+    has_item_text: Mapped[bool] = mapped_column(default=False, server_default=false())
     method: Mapped[VoteProcedure] = mapped_column(EnumType(VoteProcedure), default=VoteProcedure.SHOW_OF_HANDS)
     base: Mapped[MajorityBase] = mapped_column(EnumType(MajorityBase), default=MajorityBase.EXPRESSED)
     fraction: Mapped[str] = mapped_column(default="1/2")
@@ -60,6 +62,25 @@ class Resolution(Record):
     amended_by: Mapped[str] = mapped_column(default="")
     # A serialised ``StatedResult`` if the result was typed up after the meeting.
     stated: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+
+    item: Mapped[MeetingAgendaItem | None] = relationship(lazy="joined", viewonly=True)
+
+    @property
+    def is_recorded_live(self) -> bool:
+        return self.stated is None and self.state is not ResolutionState.PENDING
+
+    @property
+    def text(self) -> str:
+        """Return the text put to the vote: that of the agenda item, until another one is assigned."""
+        if self.has_item_text and self.item is not None:
+            return self.item.details
+        return self.own_text
+
+    @text.setter
+    def text(self, text: str) -> None:
+        if text != self.text:
+            self.own_text = text
+            self.has_item_text = False
 
 
 class VoteCount(Record):

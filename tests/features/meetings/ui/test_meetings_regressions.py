@@ -80,9 +80,9 @@ def test_the_subject_of_a_new_item_follows_its_title_and_brings_its_text(
     """MEETINGS-16."""
     page.editing.edit_item(None)
     editor = page.item_editor
-    assert not editor.standard_text_button.isVisible()
+    assert not editor.item_fields.standard_text_button.isVisible()
     QTest.keyClicks(editor.form.fields["title"].control, "Bilan financier")
-    editor.standard_text_button.click()
+    editor.item_fields.standard_text_button.click()
     editor.submit()
     settle()
     item = app.meetings.detail(sample.meeting_id).agenda[-1]

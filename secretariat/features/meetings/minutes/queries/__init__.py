@@ -82,6 +82,7 @@ from secretariat.features.meetings.voting.queries import (
     add_advance_voters,
     load_advance_voter_ids,
     load_imported_voters,
+    load_resolutions,
 )
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import (
@@ -390,7 +391,7 @@ def iter_meeting_texts(session: Session) -> Iterator[tuple[int, str]]:
         select(MeetingMinutes.meeting_id, MeetingMinutes.body),
         select(LiveMeetingNote.meeting_id, LiveMeetingNote.text),
         select(MeetingAgendaItem.meeting_id, MeetingAgendaItem.title, MeetingAgendaItem.details),
-        select(Resolution.meeting_id, Resolution.title, Resolution.text),
+        select(Resolution.meeting_id, Resolution.title, Resolution.own_text),
     ):
         for meeting_id, *parts in session.execute(query):
             yield meeting_id, strip_fact_references("\n".join(filter(None, parts)))
@@ -513,19 +514,15 @@ def _load_check_context(session: Session, meeting: Meeting, today: date) -> comp
             winner = _find_member_id(session, person.id), person.name, person.id
             undeclared[election_id] = (*undeclared.get(election_id, ()), winner)
     ends = {id_: add_months(meeting.held_on, body.term_months) for id_, body in committees.items() if body.term_months}
-    subjects = (
-        select(Resolution.id, MeetingAgendaItem.subject)
-        .join(MeetingAgendaItem, MeetingAgendaItem.id == Resolution.agenda_item_id)
-        .where(Resolution.meeting_id == meeting.id)
-    )
-    subject_by_id = dict(session.execute(subjects).all())
-    texts = {id_: get_standard_resolution_text(subject, meeting.kind) for id_, subject in subject_by_id.items()}
-    amending_ids = frozenset(
-        id_
-        for id_, subject in subject_by_id.items()
-        if subject is AgendaSubject.STATUTES and meeting.kind in ASSEMBLIES
-    )
+    texts = {}
+    subjects = {}
+    for resolution in load_resolutions(session, meeting.id):
+        item = resolution.item
+        if item is not None:
+            texts[resolution.id] = item.details or get_standard_resolution_text(item.subject, meeting.kind)
+        if meeting.kind in ASSEMBLIES:
+            subjects[resolution.id] = item.subject if item else AgendaSubject.OTHER
     unfit = {id_: _load_ineligible_winners(session, meeting, id_, today) for id_ in committees}
     return completeness_checks.MinutesCheckContext(
-        usual_texts=texts, amending_ids=amending_ids, usual_ends=ends, undeclared=undeclared, ineligible=unfit
+        usual_texts=texts, subjects=subjects, usual_ends=ends, undeclared=undeclared, ineligible=unfit
     )

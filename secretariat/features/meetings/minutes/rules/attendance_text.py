@@ -339,8 +339,8 @@ def _format_officers(facts: MeetingFacts) -> str:
 
 
 def build_agenda_blocks(facts: MeetingFacts) -> list[str]:
-    """Write the agenda of a meeting that lacked its quorum; other minutes have its items as headings."""
-    if not (facts.has_failed and facts.agenda):
+    """Write the agenda of an assembly, or of a meeting that lacked its quorum and so has no headings."""
+    if not facts.agenda or not (facts.has_failed or facts.kind in ASSEMBLIES):
         return []
     return [_("Agenda: {titles}.", titles=join_clauses(facts.agenda))]
 

@@ -33,7 +33,13 @@ from secretariat.features.meetings.minutes.rules.minutes_generator import (
 )
 from secretariat.features.meetings.minutes.rules.names_and_numbers import format_resolution_ordinal
 from secretariat.features.meetings.rules import CONVOCATION_WAYS, Reason
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import lacks_amended_statutes
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
+    SPECIAL_RULE_SUBJECTS,
+    AgendaSubject,
+    guess_subject,
+    lacks_amended_statutes,
+    omit_standard_text,
+)
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
@@ -48,6 +54,7 @@ class MinutesFixTarget(enum.Enum):
     TEXT = enum.auto()
     OPENING = enum.auto()  # officers, place and hours
     CONVOCATION = enum.auto()  # date and channel
+    ITEM = enum.auto()
     RESOLUTION = enum.auto()
     VOTE = enum.auto()
     RESULT = enum.auto()  # of the vote or election that the entry stands for
@@ -87,13 +94,13 @@ class MinutesCheck:
 class MinutesCheckContext:
     """Hold the extra data used to check minutes.
 
-    ``usual_texts`` is the standard text by resolution id. By election id, ``usual_ends`` is the default end of
-    mandates, and ``undeclared`` lists (member id, name, person id) of winners lacking details that the prefecture
-    requires.
+    ``usual_texts`` is the announced or standard text by resolution id. By election id, ``usual_ends`` is the default
+    end of mandates, and ``undeclared`` lists (member id, name, person id) of winners lacking details that the
+    prefecture requires.
     """
 
     usual_texts: Mapping[int, str] = field(default_factory=dict)
-    amending_ids: frozenset[int] = frozenset()  # the resolutions that change the statutes
+    subjects: Mapping[int, AgendaSubject] = field(default_factory=dict)  # by resolution of an assembly
     usual_ends: Mapping[int, date] = field(default_factory=dict)
     undeclared: Mapping[int, tuple[tuple[int, str, int], ...]] = field(default_factory=dict)
     ineligible: Mapping[int, tuple[tuple[int, str, str], ...]] = field(default_factory=dict)
@@ -123,6 +130,8 @@ def compute_minutes_checks(
     if context is not None and facts.notice_warning:
         results.append(_build_notice_check(facts.notice_warning))
     for item in () if facts.has_failed else facts.all_items:
+        if _has_unannounced_vote(item, facts):
+            results.append(_build_unannounced_check(item))
         for resolution in item.resolutions:
             results += _iter_resolution_checks(
                 resolution, item, facts, "" if is_linked else text, context or MinutesCheckContext()
@@ -263,7 +272,7 @@ def _iter_resolution_checks(
         # In a meeting run live, a pending resolution is reported as not voted; otherwise its fate is unknown.
         is_required=fact.state is ResolutionState.OPEN or facts.opened_at is None,
     )
-    if fact.state in (*_VOTED, *_TO_VOTE) and is_for_or_against(fact) and not fact.is_typed_up:
+    if fact.state in (*_VOTED, *_TO_VOTE) and is_for_or_against(fact):
         yield replace(
             base_check,
             reason=(N_("the text of resolution {number}"), values),
@@ -272,11 +281,13 @@ def _iter_resolution_checks(
             is_required=fact.state in _VOTED,
             suggestion=context.usual_texts.get(fact.id),
         )
+    if fact.state in _VOTED:
+        yield from _iter_wording_warnings(fact, item, context, replace(base_check, is_met=False, is_required=False))
     if fact.is_missing:
         yield replace(base_check, goal=MinutesFixTarget.RESULT)
     else:
         yield replace(base_check, hint=_format_item_hint(item, _("confirm if it was not put to the vote")))
-    if fact.state is ResolutionState.ADOPTED and fact.id in context.amending_ids:
+    if fact.state is ResolutionState.ADOPTED and context.subjects.get(fact.id) is AgendaSubject.STATUTES:
         titles = (*facts.documents, *(annex.title for annex in facts.annexes))
         yield replace(
             base_check,
@@ -293,6 +304,52 @@ def _iter_resolution_checks(
     if is_open and fact.tally is not None and fact.tally.total < fact.vote_count and not fact.explanation:
         reason = N_("the votes not counted on resolution {number}"), values
         yield replace(base_check, reason=reason, is_met=False, is_required=False)
+
+
+def _iter_wording_warnings(
+    fact: ResolutionFact, item: ItemFact, context: MinutesCheckContext, warning: MinutesCheck
+) -> Iterator[MinutesCheck]:
+    """Warn if a standard sentence hides the announced text, or if the title calls for another majority."""
+    announced = omit_standard_text(context.usual_texts.get(fact.id, ""))
+    if announced and fact.text and not omit_standard_text(fact.text):
+        yield replace(
+            warning,
+            reason=(N_("the text of resolution {number}"), {"number": fact.number}),
+            goal=MinutesFixTarget.RESOLUTION,
+            suggestion=announced,
+        )
+    suggested = guess_subject(fact.title)
+    if item.id and suggested in SPECIAL_RULE_SUBJECTS and context.subjects.get(fact.id, suggested) is not suggested:
+        yield replace(
+            warning,
+            reason=(N_("the type of the item “{title}”"), {"title": item.title}),
+            goal=MinutesFixTarget.ITEM,
+            subject_id=item.id,
+            hint=_("This vote was not counted under the rules for “{subject}”.", subject=_(suggested.label)),
+        )
+
+
+def _has_unannounced_vote(item: ItemFact, facts: MeetingFacts) -> bool:
+    if facts.kind not in ASSEMBLIES:
+        return False
+    voted = [resolution for resolution in item.resolutions if resolution.state in _VOTED]
+    if item.is_late:
+        return bool(voted) or any(election.elected for election in item.elections)
+    # « Questions diverses » announces no decision.
+    is_other_business = guess_subject(item.title) is AgendaSubject.QUESTIONS
+    return any(resolution.is_late or is_other_business for resolution in voted)
+
+
+def _build_unannounced_check(item: ItemFact) -> MinutesCheck:
+    """Warn about a vote that the convocation did not announce (AG-10). It took place, so signing is allowed."""
+    return MinutesCheck(
+        reason=(N_("a vote that was not in the convocation: “{title}”"), {"title": item.title}),
+        is_met=False,
+        is_required=False,
+        goal=MinutesFixTarget.TEXT,
+        key=build_entry_key(MinutesEntryKind.ITEM, item.id),
+        hint=_("A member could contest this vote. You can explain why it was held."),
+    )
 
 
 def _build_no_quorum_check(base_check: MinutesCheck, item: ItemFact, reason: Reason) -> MinutesCheck:

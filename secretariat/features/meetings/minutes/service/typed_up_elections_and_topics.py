@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 from secretariat.core.i18n import N_, _
-from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.committees import queries as committee_queries
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.officer_changes import add_person_by_name
 from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.live_meeting.models import LiveMeetingNote
-from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection, WriteTopic
+from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.minutes.service.save_text_and_annexes import (
     MinutesTextActions,
@@ -23,16 +22,19 @@ from secretariat.features.meetings.minutes.service.save_text_and_annexes import 
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.offices.mandate_sync import reapply_office_elections
 from secretariat.features.meetings.offices.models import OfficeElection
-from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus, Ballot, MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import guess_subject
-from secretariat.features.meetings.service.agenda_and_documents import check_agenda_not_fixed, renumber_agenda_items
+from secretariat.features.meetings.rules import AttendanceStatus, Ballot, MeetingState
+from secretariat.features.meetings.service.agenda_and_documents import (
+    check_agenda_not_fixed,
+    renumber_agenda_items,
+    store_agenda_item,
+)
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.commands import SaveElection
 from secretariat.features.meetings.voting.models import Candidate, Election, ElectionRound, OnlineBox, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
 from secretariat.features.meetings.voting.rules.election_winners import InconsistentCountsError, RoundCount
-from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, RoundState
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, RoundState
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.features.meetings.voting.service.election_results import delete_slate_resolution, end_election
 from secretariat.features.meetings.voting.service.election_rounds import save_round_count
@@ -85,22 +87,11 @@ class TypedUpActions(MinutesTextActions):
                 unit.get(MeetingAgendaItem, item_id).ballot = Ballot.NONE
             self._touch_minutes(unit, meeting)
 
-    def write_topic(self, command: WriteTopic) -> int:
-        """Add or rename an agenda item and return its id. A new item awaits no vote."""
-        title = collapse_spaces(command.title)
-        message = N_("Agenda item “{title}” changed") if command.item_id else N_("Agenda item “{title}” added")
-        with self._store.write(message, title=title) as unit:
+    def write_topic(self, command: SaveAgendaItem) -> int:
+        """Add or change an agenda item, even after its meeting, and return its id."""
+        with self._store.write("") as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
-            if command.item_id is None:
-                item = _add_item(unit, meeting, title, command.after_id)
-            else:
-                item = unit.get(MeetingAgendaItem, command.item_id)
-                check_value_unchanged(command.over, (item.title, item.presenter))
-                resolutions, elections = _load_item_votes(unit, item.id)
-                votes: list[Resolution | Election] = [*resolutions, *elections]
-                for vote in votes:
-                    vote.title = title if vote.title == item.title else vote.title
-            item.title, item.presenter = title, collapse_spaces(command.presenter)
+            item = store_agenda_item(unit, meeting, command, self._today(unit))
             self._touch_minutes(unit, meeting)
             return item.id
 
@@ -125,22 +116,6 @@ class TypedUpActions(MinutesTextActions):
             unit.delete(item)
             renumber_agenda_items(meeting_queries.load_agenda_records(unit.session, meeting.id))
             self._touch_minutes(unit, meeting)
-
-
-def _add_item(unit: WriteUnit, meeting: Meeting, title: str, after_id: int | None) -> MeetingAgendaItem:
-    check_agenda_not_fixed(meeting)
-    items = meeting_queries.load_agenda_records(unit.session, meeting.id)
-    index = next((rank for rank, other in enumerate(items, start=1) if other.id == after_id), 0)
-    item = MeetingAgendaItem(
-        meeting_id=meeting.id,
-        title=title,
-        subject=guess_subject(title),
-        part=items[index - 1].part if index else AssemblyPart.ORDINARY,
-        # Only convocations issued here tell which agenda the members received.
-        is_late=meeting_queries.load_meeting_detail(unit.session, meeting, meeting.held_on).issued_count > 0,
-    )
-    renumber_agenda_items([*items[:index], item, *items[index:]])
-    return unit.add(item)
 
 
 def _load_item_votes(unit: WriteUnit, item_id: int) -> tuple[list[Resolution], list[Election]]:
@@ -168,8 +143,7 @@ def _clear_item(unit: WriteUnit, item_id: int, label: str) -> tuple[Meeting, Mee
 
 def _delete_resolution(unit: WriteUnit, resolution: Resolution) -> None:
     """Delete a resolution and renumber the later ones, unless their numbers were announced in a live meeting."""
-    is_live = resolution.stated is None and resolution.state is not ResolutionState.PENDING
-    if is_live or has_imported_ballots(unit.session, OnlineBox.resolution_id, resolution.id):
+    if resolution.is_recorded_live or has_imported_ballots(unit.session, OnlineBox.resolution_id, resolution.id):
         raise VoteStateError(_RECORDED_LIVE_MESSAGE, title=resolution.title)
     for decision in load_records_by(unit.session, MeetingDecision.resolution_id, resolution.id):
         decision.resolution_id = None

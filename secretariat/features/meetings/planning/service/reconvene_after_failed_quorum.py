@@ -71,6 +71,7 @@ def create_second_meeting(
                 resolution,
                 meeting_id=second.id,
                 agenda_item_id=new_item_ids.get(resolution.agenda_item_id),
+                text=resolution.own_text,
                 state=ResolutionState.PENDING,
                 opened_at=None,
                 closed_at=None,

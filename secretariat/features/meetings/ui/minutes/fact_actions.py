@@ -331,6 +331,8 @@ class MinutesFactActions(QObject):
             facts.open_opening_dialog(location, _FIELD_BY_MISSING_ITEM.get(check.reason[0], ""))
         elif check.goal is MinutesFixTarget.CONVOCATION:
             facts.correct_convocation(location)
+        elif check.goal is MinutesFixTarget.ITEM:
+            typed_up.open_topic_dialog(location, check.subject_id)
         elif check.goal is MinutesFixTarget.ANNEX:
             facts.open_annex_dialog(location)
         elif check.goal is MinutesFixTarget.MANDATES:

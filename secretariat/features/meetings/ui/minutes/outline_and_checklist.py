@@ -294,7 +294,7 @@ class MissingItemsPanel(Panel):
             isinstance(check.suggestion, date),
             check.goal in (MinutesFixTarget.TEXT, MinutesFixTarget.RESOLUTION),
         )
-        hint = _("Standard text: “{text}”", text=check.suggestion) if check.suggestion and not is_date else check.hint
+        hint = _("Proposed text: “{text}”", text=check.suggestion) if check.suggestion and not is_date else check.hint
         if hint:
             card.add(label(hint, "small", wrap=True))
         if check.goal is MinutesFixTarget.REWORDING:

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Any
 
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
+from PySide6.QtWidgets import QCheckBox, QPlainTextEdit
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
@@ -17,10 +17,13 @@ from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.shared.person_field import OfficerField
+from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.decisions.commands import SaveDecision
-from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection, WriteTopic
+from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.minutes.rules.meeting_facts import AwaitedFact, ElectionFact, ResolutionFact
 from secretariat.features.meetings.offices.rows import OfficeElectionRow
+from secretariat.features.meetings.rules import AssemblyPart, Ballot
+from secretariat.features.meetings.ui.agenda_item_fields import AgendaItemFields
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.vote_dialogs import (
@@ -208,34 +211,30 @@ def _list_bodies(committees: Sequence[CommitteeRow], *, is_assembly: bool) -> li
 
 
 def open_topic_dialog(location: MinutesLocation, item_id: int | None = None) -> FactDialog:
-    """Open a dialog to rename or remove the agenda item ``item_id``, or to add one after the cursor."""
-    writing, agenda = location.context.opened.minutes, location.page.live_meeting.meeting.agenda
-    item = next((row for row in agenda if row.id == item_id), None)
-    dialog = location.build_dialog(_("Agenda item") if item else _("New item"), height=330)
-    dialog.form.add("title", _("Title"), QLineEdit(), required=True)
-    dialog.form.add("presenter", _("Presented by"), location.build_person_field(), help=_("Optional"))
-    values = {}
-    if item is not None:
-        is_printed = any(fact.presenter for fact in location.page.facts.items if fact.id == item.id)
-        values = {"title": item.title, "presenter": item.presenter if is_printed else ""}
-        dialog.add_secondary_action(_("Delete the item"), partial(writing.remove_topic, item.id))
-        dialog.add_secondary_action(_("Not dealt with"), partial(writing.skip_topic, item.id), "minus")
+    """Open a dialog to change or remove the agenda item ``item_id``, or to add one after the cursor."""
+    writing = location.context.opened.minutes
+    meeting = location.page.live_meeting.meeting
+    items = {row.id: row for row in meeting.agenda}
+    item = items.get(item_id or 0)
+    previous = items.get(location.item_id or 0)
     # Outside any item, the cursor is either above the agenda or below it.
     is_at_end = location.spot is not None and location.spot.key.split()[0] not in ("opening", "agenda", "attendance")
-    after_id = location.item_id or (agenda[-1].id if agenda and is_at_end else None)
+    if previous is None and items and is_at_end:
+        previous = meeting.agenda[-1]
+    dialog = location.build_dialog(_("Agenda item") if item else _("New item"), height=620)
+    fields = AgendaItemFields(location.context, dialog.form, location.build_person_field())
+    part = previous.part if previous else AssemblyPart.ORDINARY
+    values = fields.prepare(meeting, item, part=part, ballot=Ballot.NONE)
+    if item is not None:
+        if not any(fact.presenter for fact in location.page.facts.items if fact.id == item.id):
+            values["presenter"] = ""
+        dialog.add_secondary_action(_("Delete the item"), partial(writing.remove_topic, item.id))
+        dialog.add_secondary_action(_("Not dealt with"), partial(writing.skip_topic, item.id), "minus")
 
-    def build_command(typed: dict[str, Any]) -> WriteTopic:
-        presenter = typed["presenter"]
-        if presenter != values.get("presenter"):
-            presenter = location.resolve_full_name("presenter", presenter)
-        return WriteTopic(
-            meeting_id=location.meeting_id,
-            title=typed["title"],
-            presenter=presenter,
-            item_id=item_id,
-            after_id=after_id,
-            over=(item.title, item.presenter) if item else None,
-        )
+    def build_command(typed: dict[str, Any]) -> SaveAgendaItem:
+        if typed["presenter"] != values["presenter"]:
+            typed["presenter"] = location.resolve_full_name("presenter", typed["presenter"])
+        return fields.build_command(typed | {"position": previous.position + 1 if previous else 1})
 
     draft_name = location.build_draft_name("topic", item_id)
     return dialog.open_with(draft_name, values, build_command, writing.write_topic, "title")

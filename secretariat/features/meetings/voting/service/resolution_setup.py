@@ -10,7 +10,8 @@ from sqlalchemy import select
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, ngettext
 from secretariat.core.text_normalization import collapse_spaces
-from secretariat.db.unit_of_work import WriteUnit
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings import queries as meeting_queries
@@ -18,8 +19,9 @@ from secretariat.features.meetings.live_meeting import queries as live_meeting_q
 from secretariat.features.meetings.live_meeting.models import LiveMeetingNote
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.offices.text import is_office_election_title
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
 from secretariat.features.meetings.rules import AssemblyPart, Ballot, MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import SPECIAL_RULE_SUBJECTS, AgendaSubject
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.models import Election, NamedVote, OnlineBox, Resolution, VoteCount
@@ -63,6 +65,24 @@ class ResolutionSetupActions(VotingServiceBase):
                 for part in parts
             }
 
+    def load_item_majorities(
+        self, meeting_id: int, part: AssemblyPart, item_id: int | None = None
+    ) -> dict[AgendaSubject, MajorityRule]:
+        """Load the majority that an agenda item needs under each subject. One that was set by hand applies to all."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            rules = {
+                subject: queries.build_majority_rule(load_statutes_for_subject(unit.session, meeting, part, subject))
+                for subject in (AgendaSubject.OTHER, *SPECIAL_RULE_SUBJECTS)
+            }
+            rules = dict.fromkeys(AgendaSubject, rules[AgendaSubject.OTHER]) | rules
+            resolution = None if item_id is None else find_item_resolution(unit, item_id)
+            if resolution is not None and resolution.item is not None:
+                stored = queries.get_resolution_rule(resolution)
+                if stored != rules[resolution.item.subject] or resolution.is_recorded_live:
+                    return dict.fromkeys(AgendaSubject, stored)
+            return rules
+
     def create_resolutions_from_agenda(self, meeting_id: int) -> tuple[int, ...]:
         """Create a resolution for each voted agenda item that has no resolution or election; return the ids.
 
@@ -87,7 +107,7 @@ class ResolutionSetupActions(VotingServiceBase):
             for item in items:
                 part = _resolve_part(meeting, item.part)
                 resolution = _build_resolution(unit, meeting, part, item, item.title)
-                resolution.text = item.details
+                resolution.has_item_text = True
                 created.append(resolution)
             order = {
                 item.id: rank for rank, item in enumerate(meeting_queries.load_agenda_records(unit.session, meeting_id))
@@ -118,11 +138,9 @@ class ResolutionSetupActions(VotingServiceBase):
                 others = queries.load_resolutions(unit.session, meeting.id)
                 resolution = _build_resolution(unit, meeting, _resolve_part(meeting, command.part), item, title)
                 others.append(resolution)
-            if meeting.state is MeetingState.OPEN and command.resolution_id is not None:
-                # A change during the meeting is an amendment: the minutes give both texts.
-                _remember_original_text(resolution, command.text)
-            resolution.title, resolution.text = title, command.text.strip()
+            resolution.title = title
             resolution.agenda_item_id = command.agenda_item_id
+            _write_text(unit, meeting, resolution, command.text.strip())
             resolution.explanation = command.explanation.strip()
             if command.resolution_id is not None and resolution.part is not _resolve_part(meeting, command.part):
                 resolution.part = _resolve_part(meeting, command.part)
@@ -140,9 +158,7 @@ class ResolutionSetupActions(VotingServiceBase):
             unit.label(N_("Resolution “{title}” changed"), title=resolution.title)
             if not text.strip():
                 raise VoteStateError(N_("Enter the text that was put to the vote."))
-            if meeting.state is MeetingState.OPEN:
-                _remember_original_text(resolution, text)
-            resolution.text = text.strip()
+            _write_text(unit, meeting, resolution, text.strip())
             resolution.amended_by = (
                 (collapse_spaces(proposed_by) or resolution.amended_by) if resolution.presented_text else ""
             )
@@ -201,6 +217,7 @@ def add_resolution(unit: WriteUnit, meeting: Meeting, item_id: int | None, title
     resolution = _build_resolution(
         unit, meeting, _resolve_part(meeting, item.part if item is not None else AssemblyPart.ORDINARY), item, title
     )
+    resolution.has_item_text = item is not None and all(record.agenda_item_id != item_id for record in existing)
     after = list(takewhile(lambda record: _may_renumber(record) and record.agenda_item_id in later, reversed(existing)))
     resolution.number = after[-1].number if after else max((record.number for record in existing), default=0) + 1
     for record in after:
@@ -286,6 +303,7 @@ def _build_resolution(
         number=0,
         part=part,
         title=title,
+        own_text="",
         method=VoteProcedure.SECRET
         if item is not None and item.ballot is Ballot.SECRET
         else VoteProcedure.SHOW_OF_HANDS,
@@ -346,9 +364,30 @@ def _check_none_voted(existing: Sequence[Resolution]) -> None:
         raise VotingStartedError(_VOTING_STARTED_MESSAGE)
 
 
-def _remember_original_text(resolution: Resolution, text: str) -> None:
-    presented = resolution.presented_text or resolution.text
-    resolution.presented_text = "" if presented.split() == text.split() else presented
+def find_item_resolution(unit: ReadUnit, item_id: int) -> Resolution | None:
+    """Find the first resolution of an agenda item, which is the one that the item's text announces."""
+    resolutions: list[Resolution] = load_records_by(unit.session, Resolution.agenda_item_id, item_id)
+    return next((resolution for resolution in resolutions if resolution.election_id is None), None)
+
+
+def _write_text(unit: WriteUnit, meeting: Meeting, resolution: Resolution, text: str) -> None:
+    """Store the text of a pending resolution, on its agenda item if the convocation must print it."""
+    is_new = resolution.id is None
+    if meeting.state is MeetingState.OPEN and not is_new:
+        # A change during the meeting is an amendment: the minutes give both texts.
+        presented = resolution.presented_text or resolution.text
+        resolution.presented_text = "" if presented.split() == text.split() else presented
+    has_item_text = False
+    if resolution.agenda_item_id is not None and resolution.election_id is None:
+        item = unit.get(MeetingAgendaItem, resolution.agenda_item_id)
+        if item.ballot is not Ballot.NONE and find_item_resolution(unit, item.id) in (None, resolution):
+            if is_new and not text:
+                text = item.details
+            if meeting.state is not MeetingState.OPEN:
+                item.details = text
+            has_item_text = text == item.details
+    resolution.has_item_text = has_item_text
+    resolution.own_text = "" if has_item_text else text
 
 
 def _renumber(resolutions: Sequence[Resolution]) -> None:

@@ -1,0 +1,154 @@
+"""Provide the fields that edit an agenda item, before the meeting and in its minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from PySide6.QtCore import QObject
+from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
+
+from secretariat.core.i18n import _, get_choice_labels
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.rows import AgendaRow, MeetingDetail
+from secretariat.features.meetings.rules import BALLOT_LABELS, AssemblyPart, Ballot
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
+    AgendaSubject,
+    get_default_ballot,
+    get_standard_resolution_text,
+    guess_subject,
+    omit_standard_text,
+)
+from secretariat.features.meetings.text import format_majority_share
+from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
+from secretariat.ui.widgets.labelled_search_combo_fields import EnumField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+
+def format_majority_hint(rule: MajorityRule) -> str:
+    """State the majority that a vote needs, with its article if it is known."""
+    majority = format_majority_share(rule.fraction, rule.base, is_strict=rule.is_strict)
+    if rule.article:
+        majority = f"{majority} ({rule.article})"
+    return _("Majority applied: {majority}.", majority=majority)
+
+
+class AgendaItemFields(QObject):
+    """Add the fields of an agenda item to a form, and show the majority that its type needs.
+
+    The subject of a new item is guessed from its title until the user picks one. For a renamed item, the service asks.
+    """
+
+    def __init__(self, context: UiContext, form: FormWidget, presenter: QLineEdit) -> None:
+        super().__init__(form)
+        self._context = context
+        self._meeting_id = 0
+        self._kind = MeetingKind.ORDINARY
+        self._is_secret = False
+        self._item: AgendaRow | None = None
+        self._part = AssemblyPart.ORDINARY
+        self._usual_ballot = Ballot.OPEN
+        self._guessed_subject = AgendaSubject.OTHER
+        self._majorities: Mapping[AgendaSubject, MajorityRule] = {}
+        self._text = QPlainTextEdit()
+        self._subject = EnumField(AgendaSubject, get_choice_labels(AgendaSubject))
+        self._ballot = EnumField(Ballot, BALLOT_LABELS)
+        self.majority = label("", "small", wrap=True)
+        self.standard_text_button = button(
+            _("Insert the standard text"), "link", compact=True, on=self._insert_standard_text
+        )
+        self._standard_text_row = wrap_layout(row(self.standard_text_button, None))
+        title = QLineEdit()
+        form.add("title", _("Title"), title, required=True)
+        form.add("subject", _("Item type"), self._subject)
+        form.add("ballot", _("Decision"), self._ballot)
+        form.add_widget(self.majority)
+        form.add_widget(self._standard_text_row)
+        form.add("details", _("Text of the resolution or details"), self._text)
+        form.add("presenter", _("Presented by"), presenter)
+        title.textEdited.connect(self._guess_subject)
+        self._text.textChanged.connect(self._update_hints)
+        for field in (self._subject, self._ballot):
+            field.currentIndexChanged.connect(self._on_subject_changed)
+
+    def prepare(
+        self,
+        detail: MeetingDetail,
+        item: AgendaRow | None,
+        *,
+        part: AssemblyPart = AssemblyPart.ORDINARY,
+        ballot: Ballot = Ballot.OPEN,
+    ) -> dict[str, Any]:
+        """Start editing an item, or a new one with ``part`` and ``ballot``, and return the form's initial values."""
+        self._meeting_id = detail.id
+        self._kind = detail.kind
+        self._is_secret = detail.statutes.elections_are_secret
+        self._item = item
+        self._part = item.part if item else part
+        self._usual_ballot = ballot
+        self._guessed_subject = AgendaSubject.OTHER
+        self._show_majorities({})
+        voting = self._context.opened.voting
+        act(
+            self._context,
+            lambda _progress: voting.load_item_majorities(detail.id, self._part, item.id if item else None),
+            on_done=self._show_majorities,
+            owner=self,
+        )
+        values = {"title": "", "subject": AgendaSubject.OTHER, "ballot": ballot, "details": "", "presenter": ""}
+        return values if item is None else {key: getattr(item, key) for key in values}
+
+    def build_command(self, values: dict[str, Any]) -> SaveAgendaItem:
+        return SaveAgendaItem(
+            **values,
+            meeting_id=self._meeting_id,
+            part=self._part,
+            item_id=self._item.id if self._item else None,
+            version=self._item.version if self._item else None,
+        )
+
+    def _show_majorities(self, majorities: Mapping[AgendaSubject, MajorityRule]) -> None:
+        self._majorities = majorities
+        self._update_hints()
+
+    def _guess_subject(self, title: str) -> None:
+        before = self._guessed_subject
+        if self._item is None and self._subject.value() is before:
+            self._guessed_subject = guess_subject(title)
+            self._subject.set_value(self._guessed_subject)
+            if self._ballot.value() is self._get_default_ballot(before):
+                self._ballot.set_value(self._get_default_ballot(self._guessed_subject))
+
+    def _get_default_ballot(self, subject: AgendaSubject) -> Ballot:
+        usual = self._usual_ballot if subject is AgendaSubject.OTHER else Ballot.OPEN
+        return get_default_ballot(subject, usual, elections_are_secret=self._is_secret)
+
+    def _get_standard_text(self) -> str:
+        if self._ballot.value() is Ballot.NONE:
+            return ""
+        return get_standard_resolution_text(self._subject.value(), self._kind)
+
+    def _on_subject_changed(self) -> None:
+        """Replace a standard text when the user changes the subject or ballot; keep a custom text."""
+        typed = self._text.toPlainText()
+        is_user_change = self._subject.hasFocus() or self._ballot.hasFocus()
+        if is_user_change and typed and not omit_standard_text(typed):
+            self._insert_standard_text()
+        self._update_hints()
+
+    def _update_hints(self) -> None:
+        self._standard_text_row.setVisible(bool(self._get_standard_text()) and not self._text.toPlainText().strip())
+        self.standard_text_button.setToolTip(self._get_standard_text())
+        subject = self._subject.value()
+        rule = self._majorities.get(subject)
+        self.majority.setText(format_majority_hint(rule) if rule else "")
+        self.majority.setVisible(self._ballot.value() is not Ballot.NONE and subject is not AgendaSubject.ELECTION)
+
+    def _insert_standard_text(self) -> None:
+        if self.standard_text_button.hasFocus():
+            self._text.setFocus()
+        self._text.setPlainText(self._get_standard_text())
