@@ -8,6 +8,8 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
+from secretariat.core.questions import answering
+from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
@@ -48,7 +50,6 @@ class Assembly:
         command = CorrectVote(
             meeting_id=self.id,
             agenda_item_id=self.budget,
-            title="Budget",
             at=datetime.combine(self.app.meetings.detail(self.id).held_on, time(12), UTC),
             counts=(GroupTally(tally=VoteTally.from_json(counts)),),
             stated=StatedResult(is_unanimous=unanimous, empty_boxes=empty),
@@ -199,3 +200,37 @@ def test_topics_are_added_and_renamed_from_the_minutes(assembly: Assembly) -> No
         ("Concert", False),
         ("Élection du conseil", True),
     ]
+
+
+def test_a_vote_saved_twice_is_recorded_once_with_the_text_of_the_agenda(assembly: Assembly) -> None:
+    assembly.vote({"for_count": 8})
+    assembly.vote({"for_count": 9})
+    assert len(assembly.app.voting.resolutions(assembly.id)) == 1
+    assert f"{BUDGET_TEXT} Résolution **adoptée** par 9 voix" in assembly.text()
+    assert "Ordre du jour : Budget ; Élection du conseil." in assembly.text()
+
+
+def test_a_vote_without_a_text_is_listed_as_missing(assembly: Assembly) -> None:
+    assembly.vote({"for_count": 8}, text="")
+    assert ["Le", "texte", "de", "la", "résolution", "1"] in [text.split() for text in assembly.list_required()]
+
+
+@pytest.mark.parametrize("keeps_type", [False, True])
+def test_renaming_an_item_asks_for_its_type_and_applies_its_majority(assembly: Assembly, keeps_type: bool) -> None:
+    app = assembly.app
+    app.association.set_statute(SetStatute(meeting_kind=MeetingKind.EXTRAORDINARY, name="majority", value="2/3"))
+    assembly.vote({"for_count": 6, "against_count": 4})
+    command = SaveAgendaItem(meeting_id=assembly.id, item_id=assembly.budget, title="Statuts", details="Article 5.")
+    with answering(lambda _question: keeps_type):
+        app.minutes.write_topic(command)
+    (resolution,) = app.voting.resolutions(assembly.id)
+    assert (resolution.title, resolution.text) == ("Statuts", "Article 5.")
+    assert resolution.state is (ResolutionState.ADOPTED if keeps_type else ResolutionState.REJECTED)
+    assert any("type du point" in check.text for check in app.minutes.checks(assembly.id)) == keeps_type
+
+
+def test_a_vote_under_other_business_is_flagged_as_not_announced(assembly: Assembly) -> None:
+    minutes = assembly.app.minutes
+    minutes.write_topic(SaveAgendaItem(meeting_id=assembly.id, item_id=assembly.budget, title="Questions diverses"))
+    assembly.vote({}, unanimous=True)
+    assert [check.is_required for check in minutes.checks(assembly.id) if "non annoncé" in check.text] == [False]

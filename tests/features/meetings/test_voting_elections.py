@@ -124,6 +124,15 @@ def test_a_round_waits_for_the_vote_that_is_open(app: Application, clock: FixedC
         app.voting.open_round(election)
 
 
+def test_a_vote_waits_for_the_round_that_is_open(app: Application, clock: FixedClock) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    stand(board, election, "Hugo")
+    app.voting.open_round(election)
+    with pytest.raises(AnotherVoteOpenError):
+        app.voting.open_vote(board.resolution)
+
+
 def test_a_round_is_closed_once_and_after_it_opened(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board)

@@ -73,6 +73,8 @@ class CorrectVote:
     ``counts`` covers only the votes cast at the meeting; advance votes are kept. ``casting`` is the chair's choice in a
     tie.
 
+    Without a ``title``, the vote is the item's own, which is recorded once. Without ``text``, it keeps its text.
+
     A result typed up afterwards has ``stated``. It needs no counts if it is unanimous or has an ``outcome``, and ``at``
     then only orders it.
     """
@@ -83,14 +85,14 @@ class CorrectVote:
     resolution_id: int | None = None
     agenda_item_id: int | None = None
     title: str = ""
-    text: str = ""
+    text: str | None = None
     casting: BallotChoice | None = None
     stated: StatedResult | None = None
     outcome: ResolutionState | None = None
     spot: MinutesPosition | None = None
 
     def __post_init__(self) -> None:
-        if self.resolution_id is None and not self.title.strip():
+        if self.resolution_id is None and self.agenda_item_id is None and not self.title.strip():
             raise ValidationError({"title": UserError(N_("Give the resolution a title."))})
 
 

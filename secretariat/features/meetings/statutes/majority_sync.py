@@ -11,14 +11,16 @@ from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.queries import build_majority_rule, get_resolution_rule, load_resolutions
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
+from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 
 
 def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
-    """Update the statutory majority of pending resolutions after their agenda item changed.
+    """Update the statutory majority of pending and typed-up resolutions after their agenda item changed.
 
-    Yields a notice for each resolution that keeps a custom majority or now needs a secret ballot.
+    Yields a notice for each resolution that keeps its majority, changes its result or now needs a secret ballot.
     """
     session = unit.session
     for item_id, (before, _after) in unit.find_changed_rows(
@@ -31,20 +33,41 @@ def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
         item = unit.get(MeetingAgendaItem, item_id)
         meeting, subject = unit.get(Meeting, item.meeting_id), AgendaSubject(before.get("subject", item.subject))
         for resolution in load_resolutions(session, meeting.id):
-            if resolution.agenda_item_id != item_id or resolution.state is not ResolutionState.PENDING:
+            if resolution.agenda_item_id != item_id:
                 continue
             former = build_majority_rule(load_statutes_for_subject(session, meeting, resolution.part, subject))
-            if meeting.kind is MeetingKind.MIXED and resolution.part is AssemblyPart(before.get("part", item.part)):
+            follows_item = not resolution.is_recorded_live and not resolution.result_text
+            was_in_part = resolution.part is AssemblyPart(before.get("part", item.part))
+            if follows_item and was_in_part and meeting.kind is MeetingKind.MIXED:
                 resolution.part = item.part
             statutes = load_statutes_for_subject(session, meeting, resolution.part, item.subject)
-            if get_resolution_rule(resolution) == former:
+            if follows_item and get_resolution_rule(resolution) == former:
                 set_majority_rule(resolution, build_majority_rule(statutes))
+                yield from _decide_again(unit, meeting, resolution)
             elif former != build_majority_rule(statutes) != get_resolution_rule(resolution):
                 yield _("The majority of resolution {number} was not changed. Check it.", number=resolution.number)
             wants_secret = statutes.statutes_vote_secret and item.subject is AgendaSubject.STATUTES
-            if wants_secret and resolution.method is not VoteProcedure.SECRET:
+            is_pending = resolution.state is ResolutionState.PENDING
+            if wants_secret and is_pending and resolution.method is not VoteProcedure.SECRET:
                 yield _(
                     "The statutes require a secret ballot for resolution {number}. Change its voting method.",
                     number=resolution.number,
                 )
     session.flush()
+
+
+def _decide_again(unit: WriteUnit, meeting: Meeting, resolution: Resolution) -> Iterator[str]:
+    """Apply its new majority to the figures of a typed-up vote, and yield a notice if the result changes."""
+    from secretariat.features.meetings.minutes.service.vote_recalculation import recompute_vote
+
+    if resolution.figures is None or resolution.election_id is not None:
+        return
+    stored = VoteFigures.from_json(resolution.figures)
+    figures = recompute_vote(unit, meeting, resolution, stored)
+    resolution.set_result(figures)
+    if figures.is_adopted != stored.is_adopted:
+        yield _(
+            "With this majority, resolution {number} is now {result}.",
+            number=resolution.number,
+            result=_(resolution.state.label),
+        )

@@ -21,6 +21,7 @@ from secretariat.features.meetings.voting.rules.enums import (
     VoteProcedure,
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 
 
 class Resolution(Record):
@@ -81,6 +82,11 @@ class Resolution(Record):
         if text != self.text:
             self.own_text = text
             self.has_item_text = False
+
+    def set_result(self, figures: VoteFigures) -> None:
+        self.state = ResolutionState.ADOPTED if figures.is_adopted else ResolutionState.REJECTED
+        self.closed_at = figures.at
+        self.figures = figures.to_json()
 
 
 class VoteCount(Record):

@@ -18,6 +18,7 @@ from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.routes import NewMeetingRoute
 from secretariat.features.meetings.ui.labels_and_status_pills import build_meeting_steps, format_short_title
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.signing import SignDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.ui.dialogs.form import FormDialog
@@ -113,8 +114,11 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
             app.minutes.remove_topic(item.id)
     wait()
     click_fact(view, first.title, "Pour")
-    submit_fact_dialog(wait, is_unanimous=True)
-    click_fact(view, second.title, "Pour")
+    wait()
+    vote = dialog(FactDialog)
+    assert {key: value for key, value in vote.form.values().items() if value} == {"text": first.details}
+    set_control_value(vote.form.fields["is_unanimous"].control, True)
+    vote.follow_up_button.click()
     submit_fact_dialog(wait, for_0=19)
     assert [check.text for check in view.guide.missing if check.is_required] == [
         f"Le résultat de l’élection «\u00a0{election.title}\u00a0»"

@@ -11,6 +11,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
+from secretariat.features.association.rules import MajorityBase
 from secretariat.features.committees.models import Mandate
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.minutes.commands import (
@@ -31,10 +32,11 @@ from secretariat.features.meetings.minutes.service.save_text_and_annexes import 
 from secretariat.features.meetings.minutes.service.vote_recalculation import (
     WINNERS_DIFFER_MESSAGE,
     ResultWouldChangeError,
+    apply_stated_outcome,
     compute_vote_figures_at,
     save_corrected_result,
 )
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.rules import AssemblyPart, MeetingState
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.commands import RecordRound
@@ -48,12 +50,9 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     compute_round_outcome,
 )
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import (
-    HALF,
-    Verdict,
     VoteTally,
-    compute_votes_needed,
 )
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
@@ -64,7 +63,7 @@ from secretariat.features.meetings.voting.service.base_and_state_checks import (
 )
 from secretariat.features.meetings.voting.service.election_results import apply_slate_result
 from secretariat.features.meetings.voting.service.election_rounds import check_only_candidates_counted, save_round_count
-from secretariat.features.meetings.voting.service.resolution_setup import add_resolution
+from secretariat.features.meetings.voting.service.resolution_setup import add_resolution, find_item_resolution
 from secretariat.features.meetings.voting.service.vote_count_entry import recount_named_votes, replace_counts
 
 _VOTE_NOT_OVER_MESSAGE = N_("This vote is not over. Enter the votes on the live meeting screen.")
@@ -139,9 +138,7 @@ class RecountActions(MinutesTextActions):
             recount_named_votes(
                 unit, resolution.id, queries.load_electorate(unit.session, meeting, moment, resolution_id=resolution.id)
             )
-            casting = queries.find_chair_choice(unit.session, meeting.id, resolution.id, stored.at) or stored.casting
-            recomputed = vote_recalculation.compute_vote_figures_at(unit, meeting, resolution, stored.at, casting)
-            figures = replace(recomputed, opened_at=stored.opened_at, explanation=stored.explanation)
+            figures = vote_recalculation.recompute_vote(unit, meeting, resolution, stored)
             vote_recalculation.save_corrected_result(unit, resolution, figures)
             self._touch_minutes(unit, meeting)
 
@@ -173,10 +170,9 @@ class VoteCorrectionActions(MinutesTextActions):
         with self._store.write("") as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             _check_vote_time(unit, meeting, command, self._today(unit))
-            if command.resolution_id is None:
-                resolution = add_resolution(unit, meeting, command.agenda_item_id, collapse_spaces(command.title))
-            else:
-                resolution = unit.get(Resolution, command.resolution_id)
+            resolution = _get_or_add_resolution(unit, meeting, command)
+            if command.text is not None:
+                resolution.text = command.text.strip()
             if command.stated is not None and not resolution.result_text:
                 _save_stated_vote(unit, meeting, resolution, command, command.stated)
                 key = build_entry_key(MinutesEntryKind.VOTE, resolution.id)
@@ -190,7 +186,6 @@ class VoteCorrectionActions(MinutesTextActions):
                 raise VoteStateError(
                     N_("The figures of this vote cannot be edited here. Write the correction below it.")
                 )
-            resolution.text = command.text.strip() or resolution.text
             replace_counts(unit, resolution.id, command.counts, keep=ADVANCE_CHANNELS)
             figures = compute_vote_figures_at(unit, meeting, resolution, command.at, command.casting)
             if not figures.tally.total:
@@ -220,6 +215,17 @@ class VoteCorrectionActions(MinutesTextActions):
 _DECIDED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
 
 
+def _get_or_add_resolution(unit: WriteUnit, meeting: Meeting, command: CorrectVote) -> Resolution:
+    if command.resolution_id is not None:
+        return unit.get(Resolution, command.resolution_id)
+    title = collapse_spaces(command.title)
+    if title or command.agenda_item_id is None:
+        return add_resolution(unit, meeting, command.agenda_item_id, title)
+    # A screen that has not reloaded yet may still ask for a vote that was just saved.
+    item = unit.get(MeetingAgendaItem, command.agenda_item_id)
+    return find_item_resolution(unit, item.id) or add_resolution(unit, meeting, item.id, item.title)
+
+
 def _save_stated_vote(
     unit: WriteUnit, meeting: Meeting, resolution: Resolution, command: CorrectVote, stated: StatedResult
 ) -> None:
@@ -237,45 +243,23 @@ def _save_stated_vote(
     if resolution.election_id is not None and was_decided and outcome not in (None, resolution.state):
         raise ResultWouldChangeError(WINNERS_DIFFER_MESSAGE)
     replace_counts(unit, resolution.id, command.counts, keep=ADVANCE_CHANNELS)
-    resolution.text, resolution.stated = command.text.strip(), stated.to_json()
+    resolution.stated = stated.to_json()
     resolution.title = collapse_spaces(command.title) or resolution.title
     resolution.method = stated.method or resolution.method
     if any(count.tally.total for count in queries.load_counts(unit.session, resolution.id)):
         figures = compute_vote_figures_at(unit, meeting, resolution, command.at, command.casting)
         resolution.opened_at = command.at
-        save_corrected_result(unit, resolution, _apply_stated_outcome(figures, stated, outcome))
+        save_corrected_result(unit, resolution, apply_stated_outcome(figures, stated, outcome))
     elif outcome is None:
         raise VoteStateError(N_("Type the votes, tick “Unanimously”, or choose the result."))
     else:
+        if outcome is ResolutionState.ADOPTED and resolution.base is MajorityBase.ROLL:
+            vote_recalculation.check_unanimity_suffices(unit, meeting, resolution, command.at)
         unit.label(N_("Result of “{title}” recorded"), title=resolution.title)
         resolution.state, resolution.figures = outcome, None
         resolution.opened_at = resolution.closed_at = None
     if not was_decided and resolution.state in _DECIDED:
         apply_slate_result(unit, meeting, resolution)
-
-
-def _apply_stated_outcome(figures: VoteFigures, stated: StatedResult, outcome: ResolutionState | None) -> VoteFigures:
-    """Let the stated outcome decide where empty boxes leave it open.
-
-    Raises ``VoteStateError`` if the figures contradict the outcome, or if neither of them tells the result.
-    """
-    rule, empty = figures.rule, set(stated.empty_boxes) if figures.difference else set()
-    needed = compute_votes_needed(figures.votes_present, rule.fraction or HALF, rule.is_strict or rule.fraction is None)
-    if figures.is_adopted:
-        is_open = BallotChoice.AGAINST in empty and figures.tally.for_count < needed
-    else:
-        is_open = BallotChoice.FOR in empty
-    if outcome is None and is_open:
-        raise VoteStateError(
-            N_("These figures are not enough to determine the result. Complete them, or choose the result.")
-        )
-    is_adopted = figures.is_adopted if outcome is None else outcome is ResolutionState.ADOPTED
-    if is_adopted != figures.is_adopted and not is_open:
-        raise VoteStateError(N_("The figures give the opposite result. Correct the figures or the result."))
-    if is_open:
-        verdict = Verdict.REACHED if is_adopted else Verdict.NOT_REACHED
-        figures = replace(figures, is_adopted=is_adopted, verdict=verdict, needed=0)
-    return replace(figures, is_unanimous=stated.is_unanimous or (figures.is_unanimous and not empty))
 
 
 def _check_vote_time(unit: WriteUnit, meeting: Meeting, command: CorrectVote, today: date) -> None:

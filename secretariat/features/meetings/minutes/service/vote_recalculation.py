@@ -22,17 +22,23 @@ from secretariat.features.meetings.voting.models import Election, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.rules.electorate import Electorate
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
-from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally, serialize_fraction
-from secretariat.features.meetings.voting.rules.resolution_outcome import TIED_VOTE
+from secretariat.features.meetings.voting.rules.for_against_majority import (
+    HALF,
+    Verdict,
+    VoteTally,
+    compute_votes_needed,
+    decide_by_majority,
+)
 from secretariat.features.meetings.voting.rules.result_snapshots import (
     QuorumSnapshot,
-    RecusalSnapshot,
     VoteFigures,
-    compute_turnout_by_channel,
 )
+from secretariat.features.meetings.voting.rules.stated_result import StatedResult
+from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (
     TooManyVotesError,
-    UnsettledTieError,
+    check_no_excess_votes,
+    compute_vote_figures,
     label_with_vote_result,
 )
 
@@ -61,15 +67,12 @@ def recompute_votes_since(unit: WriteUnit, meeting: Meeting, since: datetime) ->
             continue
         if resolution.figures is None or (stored := VoteFigures.from_json(resolution.figures)).at < since:
             continue
-        recomputed = compute_vote_figures_at(unit, meeting, resolution, stored.at, stored.casting)
-        if recomputed.is_adopted != stored.is_adopted:
+        figures = recompute_vote(unit, meeting, resolution, stored)
+        if figures.is_adopted != stored.is_adopted:
             raise ResultWouldChangeError(
                 N_("This would change the result of resolution {number}. Correct its vote first."),
                 number=resolution.number,
             )
-        figures = replace(
-            recomputed, opened_at=stored.opened_at, explanation=stored.explanation, recused=stored.recused
-        )
         if figures != stored:
             resolution.figures = figures.to_json()
     for election in load_records_by(session, Election.meeting_id, meeting.id):
@@ -103,26 +106,61 @@ def compute_vote_figures_at(
     counted = queries.load_counts(session, resolution.id)
     tally = sum((count.tally for count in counted), VoteTally())
     check_tally_within_votes(resolution, tally, voters.votes)
-    rule = queries.load_rule_at(session, resolution, voters, at)
-    decision = queries.compute_resolution_decision(session, meeting, rule, counted, voters, casting)
-    if decision.awaits_casting:
-        raise UnsettledTieError(TIED_VOTE)
-    return copy_fields(
-        VoteFigures,
-        decision,
-        at=at,
-        opened_at=at,
-        ways=compute_turnout_by_channel(voters),
-        votes_present=voters.votes,
-        quorum=quorum,
-        tally=tally,
-        by_way=queries.sum_by_channel(counted),
-        rule=rule,
-        score=serialize_fraction(decision.score),
-        explanation="",
-        casting=casting if decision.is_tie and rule.has_casting_vote else None,
-        recused=tuple(copy_fields(RecusalSnapshot, row) for row in queries.load_recusal_rows(session, resolution.id)),
-    )
+    if resolution.stated is not None:
+        check_no_excess_votes(unit, meeting, voters, counted)
+    return compute_vote_figures(unit, meeting, resolution, voters, quorum, at, casting)
+
+
+def recompute_vote(unit: WriteUnit, meeting: Meeting, resolution: Resolution, stored: VoteFigures) -> VoteFigures:
+    """Decide a recorded vote again after its voters or its majority changed, keeping what the user stated."""
+    figures = compute_vote_figures_at(unit, meeting, resolution, stored.at, stored.casting)
+    if (stated := StatedResult.from_json(resolution.stated)) is not None:
+        outcome = resolution.state if _leaves_result_open(figures, stated) else None
+        figures = apply_stated_outcome(figures, stated, outcome)
+    return replace(figures, opened_at=stored.opened_at, explanation=stored.explanation, recused=stored.recused)
+
+
+def _leaves_result_open(figures: VoteFigures, stated: StatedResult) -> bool:
+    """Return whether the votes of the boxes left empty could reverse a result."""
+    if not figures.difference:
+        return False
+    if not figures.is_adopted:
+        return BallotChoice.FOR in stated.empty_boxes
+    rule = figures.rule
+    needed = compute_votes_needed(figures.votes_present, rule.fraction or HALF, rule.is_strict or rule.fraction is None)
+    return BallotChoice.AGAINST in stated.empty_boxes and figures.tally.for_count < needed
+
+
+def apply_stated_outcome(figures: VoteFigures, stated: StatedResult, outcome: ResolutionState | None) -> VoteFigures:
+    """Let the stated outcome decide where empty boxes leave it open.
+
+    Raises ``VoteStateError`` if the figures contradict the outcome, or if neither of them tells the result.
+    """
+    is_open = _leaves_result_open(figures, stated)
+    is_partial = bool(figures.difference and stated.empty_boxes)
+    if outcome is None and is_open:
+        raise VoteStateError(
+            N_("These figures are not enough to determine the result. Complete them, or choose the result.")
+        )
+    is_adopted = figures.is_adopted if outcome is None else outcome is ResolutionState.ADOPTED
+    if is_adopted != figures.is_adopted and not is_open:
+        raise VoteStateError(N_("The figures give the opposite result. Correct the figures or the result."))
+    if is_open:
+        verdict = Verdict.REACHED if is_adopted else Verdict.NOT_REACHED
+        figures = replace(figures, is_adopted=is_adopted, verdict=verdict, needed=0)
+    return replace(figures, is_unanimous=stated.is_unanimous or (figures.is_unanimous and not is_partial))
+
+
+def check_unanimity_suffices(unit: WriteUnit, meeting: Meeting, resolution: Resolution, at: datetime) -> None:
+    """Raise ``VoteStateError`` if all the votes present fall short of a majority of the whole membership."""
+    voters, _quorum = _load_voters_and_quorum(unit, meeting, resolution, at)
+    best = decide_by_majority(VoteTally(for_count=voters.votes), queries.get_resolution_rule(resolution), voters.bases)
+    if voters.votes and not best.is_adopted:
+        raise VoteStateError(
+            N_("This resolution needs {needed} votes, but those present have only {present}. Check the attendance."),
+            needed=best.needed,
+            present=voters.votes,
+        )
 
 
 def save_corrected_result(unit: WriteUnit, resolution: Resolution, figures: VoteFigures) -> None:
@@ -136,8 +174,7 @@ def save_corrected_result(unit: WriteUnit, resolution: Resolution, figures: Vote
     if resolution.state in (ResolutionState.NOT_PUT, ResolutionState.WITHDRAWN):
         resolution.explanation = ""  # It gave the reason for not voting.
     label_with_vote_result(unit, resolution, figures)
-    resolution.state = ResolutionState.ADOPTED if figures.is_adopted else ResolutionState.REJECTED
-    resolution.closed_at, resolution.figures = figures.at, figures.to_json()
+    resolution.set_result(figures)
 
 
 def check_tally_within_votes(resolution: Resolution, tally: VoteTally, votes: int) -> None:

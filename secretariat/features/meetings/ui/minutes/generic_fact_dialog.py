@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from PySide6.QtCore import QSize
+from PySide6.QtGui import QIcon
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.errors import StaleRecordError, UserError
@@ -13,6 +14,7 @@ from secretariat.core.i18n import _
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import button, column
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
@@ -29,6 +31,7 @@ class FactDialog(ModalDialog):
     ) -> None:
         super().__init__(parent, title, subtitle, size=QSize(600, context.theme.px(height)))
         self._context = context
+        self._height = context.theme.px(height)
         self._build_command: Callable[[dict[str, Any]], Any] = dict
         self._call: Callable[[Any], object] = id
         self.check_unchanged: Callable[[], None] = lambda: None  # runs in the background, before any saving
@@ -54,6 +57,13 @@ class FactDialog(ModalDialog):
 
         self.secondary_button = button(text, "quiet", icon=icon, on=run)
         self.footer.insertWidget(0, self.secondary_button)
+
+    def add_follow_up(self, text: str, follow_up: Callable[[], object]) -> None:
+        """Add the main button, which saves the form and then calls ``follow_up``."""
+        self.follow_up_button = self.add_button(text, "primary", on=lambda: self._submit(follow_up))
+        set_prop(self.submit_button, kind="secondary")
+        self.submit_button.setIcon(QIcon())
+        self.set_preferred_size(QSize(self._context.theme.px(800), self._height))
 
     def open_with(
         self,
@@ -83,6 +93,9 @@ class FactDialog(ModalDialog):
 
     def submit(self) -> None:
         """Validate the form and run its command, or show the error."""
+        self._submit(None)
+
+    def _submit(self, follow_up: Callable[[], object] | None) -> None:
         command = build_command_from_form(self.form, self._build_command, on_refused=self._on_error)
         if command is not None:
             submit_form_command(
@@ -90,7 +103,7 @@ class FactDialog(ModalDialog):
                 self.form,
                 command,
                 self._save,
-                on_done=self._on_saved,
+                on_done=lambda _answer: self._on_saved(follow_up),
                 on_refused=self._on_error,
                 owner=self,
                 is_quiet=self.announce is not None,
@@ -100,10 +113,12 @@ class FactDialog(ModalDialog):
         self.check_unchanged()
         return self._call(command)
 
-    def _on_saved(self, _answer: object) -> None:
+    def _on_saved(self, follow_up: Callable[[], object] | None) -> None:
         self.accept()
         if self.announce is not None:
             self.announce()
+        if follow_up is not None:
+            follow_up()
 
     def _on_done(self, _answer: object) -> None:
         self.accept()

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 from functools import partial
+from itertools import pairwise
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -13,6 +14,7 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
 
 from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.minutes.commands import (
@@ -23,14 +25,17 @@ from secretariat.features.meetings.minutes.commands import (
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import is_for_or_against
 from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, ResolutionFact, RoundFact
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
+from secretariat.features.meetings.rows import AgendaRow
+from secretariat.features.meetings.ui.agenda_item_fields import format_majority_hint
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.voting.commands import RecordRound
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
-from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
+from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, Verdict, VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
+from secretariat.ui.actions import act
+from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
@@ -122,37 +127,41 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
 
     Everything is optional, except when correcting the counts of a vote that was recorded live.
     """
-    writing, meeting = location.context.opened.minutes, location.page.live_meeting
+    writing = location.context.opened.minutes
+    meeting = location.page.live_meeting
     is_live = fact is not None and fact.tally is not None and not fact.is_typed_up
+    item = _find_unvoted_item(location) if fact is None else None
     tallies = _get_tallies_by_college(location, fact)
-    dialog = _create_vote_dialog(location, fact, len(tallies), is_live=is_live)
+    dialog = _create_vote_dialog(location, fact, item, len(tallies), is_live=is_live)
+    form = dialog.form
+    values: dict[str, Any] = {"text": item.details if item else ""}
+    near = location.at
     if fact is not None:
         location.watch(dialog, partial(_read_result, fact.id))
-    form = dialog.form
-    values: dict[str, Any] = _add_count_fields(dialog, tallies, fact)
-    near = fact.instant if fact is not None and fact.instant and fact.tally else location.at
+        values = _get_stated_values(fact)
+        if fact.instant and fact.tally:
+            near = fact.instant
+            values["at"] = location.to_local_time(near)
     if not is_live:
+        # An item's own vote is renamed with the item, where its type is checked.
+        if item is None and all(row.title != values.get("title") for row in meeting.meeting.agenda):
+            form.add("title", _("Title"), QLineEdit(), required=True)
+        form.add("text", _("Text voted"), QPlainTextEdit())
         form.add("is_unanimous", _("Without figures"), QCheckBox(_("Unanimously")), 4)
-        outcomes = [
-            (None, _("Calculated from the votes")),
-            *((state.value, capitalise_first(_(state.label))) for state in _OUTCOMES),
-        ]
-        form.add("outcome", _("Result"), ComboField(outcomes), 8)
+        outcomes = [(state.value, capitalise_first(_(state.label))) for state in _OUTCOMES]
+        form.add("outcome", _("Result"), ComboField([(None, _("Calculated from the votes")), *outcomes]), 8)
+    values |= _add_count_fields(dialog, tallies, fact)
+    _add_majority_hint(dialog, location, fact)
+    if not is_live:
         add_procedure_field(dialog, 8)
-        values |= _suggest_resolution(location) if fact is None else _get_stated_values(fact)
     form.add("at", _("Hour"), TimeEdit(), 4, required=is_live)
-    # In a meeting run live, the hour tells who could vote.
-    if (fact is not None and fact.instant and fact.tally) or (meeting.opened_at and not (fact and fact.is_typed_up)):
-        values["at"] = location.to_local_time(near)
     if meeting.statutes.casting_vote:
         options = [(None, "—"), *((choice.value, _(choice.label).capitalize()) for choice in tuple(BallotChoice)[:2])]
         form.add("casting", _("Chair’s vote in a tie"), ComboField(options), 8)
         values["casting"] = _CASTING_BY_VERDICT.get(fact.verdict) if fact is not None and fact.verdict else None
-    if not is_live:
-        form.add("title", _("Title"), QLineEdit(), required=True)
-        form.add("text", _("Text voted"), QPlainTextEdit())
-        if fact is not None or "title" in values:
-            add_removal_actions(dialog, location, resolution_id=fact.id if fact else None)
+    if not is_live and (fact or item):
+        add_removal_actions(dialog, location, resolution_id=fact.id if fact else None)
+        _offer_next_vote(dialog, location, fact)
     _show_blank_and_null_if_needed(dialog, tallies)
 
     def build_command(typed: dict[str, Any]) -> CorrectVote:
@@ -169,7 +178,7 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
             resolution_id=fact.id if fact else None,
             agenda_item_id=location.item_id,
             title=typed.get("title", ""),
-            text=typed.get("text", ""),
+            text=typed.get("text"),
             at=_resolve_time(location, typed, near),
             counts=tuple(GroupTally(college=college, tally=tally(rank)) for rank, college in enumerate(tallies)),
             casting=BallotChoice(typed["casting"]) if typed.get("casting") else None,
@@ -181,7 +190,9 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
     draft_name = (
         location.build_draft_name("vote", fact.id) if fact else location.build_draft_name("new", location.item_id)
     )
-    return dialog.open_with(draft_name, values, build_command, writing.correct_vote, "for_0")
+    return dialog.open_with(
+        draft_name, values, build_command, writing.correct_vote, "for_0" if fact or item else "title"
+    )
 
 
 _CASTING_BY_VERDICT = {Verdict.CASTING_FOR: BallotChoice.FOR.value, Verdict.CASTING_AGAINST: BallotChoice.AGAINST.value}
@@ -249,22 +260,59 @@ def _get_tallies_by_college(location: MinutesLocation, fact: ResolutionFact | No
 
 
 def _create_vote_dialog(
-    location: MinutesLocation, fact: ResolutionFact | None, college_count: int, *, is_live: bool
+    location: MinutesLocation, fact: ResolutionFact | None, item: AgendaRow | None, college_count: int, *, is_live: bool
 ) -> FactDialog:
-    subtitle = format_resolution_label(fact) if fact is not None else _suggest_resolution(location).get("title", "")
+    subtitle = item.title if item else ""
+    if fact is not None:
+        subtitle = format_resolution_label(fact)
     if fact is not None and fact.advance_count:
         subtitle = _("{resolution} · excluding votes cast in advance, which are kept", resolution=subtitle)
-    height = min((290 if is_live else 510) + 70 * college_count, _MAX_HEIGHT)
+    height = min((320 if is_live else 510) + 70 * college_count, _MAX_HEIGHT)
     return location.build_dialog(_("Vote count") if is_live else _("Vote"), subtitle, height)
 
 
-def _suggest_resolution(location: MinutesLocation) -> dict[str, str]:
-    """Return a default title and text from the current agenda item, unless that item has a resolution already."""
-    meeting = location.page.live_meeting.meeting
-    agenda_item = next((item for item in meeting.agenda if item.id == location.item_id), None)
-    if agenda_item is None or any(item.resolutions for item in location.page.facts.items if item.id == agenda_item.id):
-        return {}
-    return {"title": agenda_item.title, "text": get_standard_resolution_text(agenda_item.subject, meeting.kind)}
+def _find_item(location: MinutesLocation) -> AgendaRow | None:
+    return next((item for item in location.page.live_meeting.meeting.agenda if item.id == location.item_id), None)
+
+
+def _find_unvoted_item(location: MinutesLocation) -> AgendaRow | None:
+    """Return the agenda item under the cursor, unless it has a resolution already."""
+    if any(item.resolutions for item in location.page.facts.items if item.id == location.item_id):
+        return None
+    return _find_item(location)
+
+
+def _add_majority_hint(dialog: FactDialog, location: MinutesLocation, fact: ResolutionFact | None) -> None:
+    hint = label("", "small", wrap=True)
+    dialog.form.add_widget(hint)
+    if fact is not None:
+        hint.setText(format_majority_hint(copy_fields(MajorityRule, fact)))
+    elif (item := _find_item(location)) is not None:
+        voting = location.context.opened.voting
+        act(
+            location.context,
+            lambda _progress: voting.load_item_majorities(location.meeting_id, item.part),
+            on_done=lambda rules: hint.setText(format_majority_hint(rules[item.subject])),
+            owner=hint,
+        )
+
+
+def _iter_missing_votes(page: MinutesEditorData) -> Iterator[tuple[int | None, ResolutionFact | None]]:
+    """Yield the agenda item's id, and the resolution if there is one, of each vote on a text that has no result."""
+    for item in page.facts.items:
+        if item.awaited is not None and not item.awaited.is_election:
+            yield item.id, None
+        yield from ((item.id, fact) for fact in item.resolutions if fact.is_missing and fact.election is None)
+
+
+def _offer_next_vote(dialog: FactDialog, location: MinutesLocation, fact: ResolutionFact | None) -> None:
+    """Add a button that saves the vote and opens the next one that has no result."""
+    for current, (item_id, following) in pairwise(_iter_missing_votes(location.page)):
+        if current == (location.item_id, fact):
+            next_location = replace(location, item_id=item_id, spot=None)
+            dialog.add_follow_up(
+                _("Save and go to the next vote"), partial(open_vote_count_dialog, next_location, following)
+            )
 
 
 def _add_count_fields(

@@ -15,6 +15,7 @@ from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Recusal, Resolution
+from secretariat.features.meetings.voting.queries.elections import find_open_round
 from secretariat.features.meetings.voting.queries.live_vote_detail import (
     compute_vote_end_time,
     find_ballot_box_excess,
@@ -30,6 +31,7 @@ from secretariat.features.meetings.voting.rules.imported_ballots import build_po
 from secretariat.features.meetings.voting.rules.resolution_outcome import TIED_VOTE
 from secretariat.features.meetings.voting.rules.result_snapshots import (
     GroupTally,
+    QuorumSnapshot,
     RecusalSnapshot,
     VoteFigures,
     compute_turnout_by_channel,
@@ -106,6 +108,8 @@ class ResolutionVotingActions(VotingServiceBase):
                     raise AnotherVoteOpenError(
                         N_("The vote on resolution {number} is open. Declare its result first."), number=other.number
                     )
+            if find_open_round(unit.session, meeting.id) is not None:
+                raise AnotherVoteOpenError(N_("Another vote is open. Close it first."))
             check_resolution_votable(unit, meeting, resolution)
             check_no_pending_ruling(unit, meeting.id, build_poll_key(resolution.id, is_election=False))
             resolution.state, resolution.opened_at = ResolutionState.OPEN, when
@@ -176,7 +180,6 @@ class ResolutionVotingActions(VotingServiceBase):
         resolution_id = resolution.id
         voters = queries.load_electorate(unit.session, meeting, moment, resolution_id=resolution_id)
         counted = queries.load_counts(unit.session, resolution_id)
-        tally = sum((count.tally for count in counted), VoteTally())
         self._check_counts(unit, meeting, resolution, voters, counted, explanation)
         rule = queries.load_rule_at(unit.session, resolution, voters, when)
         if casting is not None and not resolution.has_casting_vote:
@@ -190,32 +193,11 @@ class ResolutionVotingActions(VotingServiceBase):
                     "resolution will be rejected."
                 )
             )
-        chair_choice = queries.find_chair_choice(unit.session, meeting.id, resolution_id, when) or casting
-        decision = queries.compute_resolution_decision(unit.session, meeting, rule, counted, voters, chair_choice)
-        if decision.awaits_casting:
-            raise UnsettledTieError(TIED_VOTE)
-        is_cast = decision.is_tie and rule.has_casting_vote
-        figures = copy_fields(
-            VoteFigures,
-            decision,
-            at=when,
-            opened_at=resolution.opened_at,
-            ways=compute_turnout_by_channel(voters),
-            votes_present=voters.votes,
-            quorum=record_vote_quorum(unit, meeting, moment.quorum),
-            tally=tally,
-            by_way=queries.sum_by_channel(counted),
-            rule=rule,
-            score=serialize_fraction(decision.score),
-            casting=chair_choice if is_cast else None,
-            recused=tuple(
-                copy_fields(RecusalSnapshot, row) for row in queries.load_recusal_rows(unit.session, resolution_id)
-            ),
-            explanation=explanation.strip(),
-        )
+        quorum = record_vote_quorum(unit, meeting, moment.quorum)
+        figures = compute_vote_figures(unit, meeting, resolution, voters, quorum, when, casting)
+        figures = replace(figures, opened_at=resolution.opened_at, explanation=explanation.strip())
         label_with_vote_result(unit, resolution, figures)
-        resolution.state = ResolutionState.ADOPTED if decision.is_adopted else ResolutionState.REJECTED
-        resolution.closed_at, resolution.figures = when, figures.to_json()
+        resolution.set_result(figures)
         apply_slate_result(unit, meeting, resolution)
         return figures
 
@@ -228,10 +210,7 @@ class ResolutionVotingActions(VotingServiceBase):
         counted: tuple[GroupTally, ...],
         explanation: str,
     ) -> None:
-        has_colleges = meeting_queries.load_meeting_statutes(unit.session, meeting).votes_by_college
-        excess = find_excess_votes(voters, counted, has_colleges)
-        if excess is not None:
-            raise TooManyVotesError(excess[0], **excess[1])
+        check_no_excess_votes(unit, meeting, voters, counted)
         marks = queries.load_ballot_marks(unit.session, resolution_id=resolution.id).values()
         missing = find_uncounted_votes(
             voters.votes, sum(count.tally.total for count in counted)
@@ -241,6 +220,51 @@ class ResolutionVotingActions(VotingServiceBase):
         )
         if missing is not None and not explanation.strip():
             raise VoteCountMismatchError(missing[0], **missing[1])
+
+
+def check_no_excess_votes(
+    unit: WriteUnit, meeting: Meeting, voters: Electorate, counted: tuple[GroupTally, ...]
+) -> None:
+    """Raise ``TooManyVotesError`` if more votes are counted than can be cast, overall, by channel or by college."""
+    has_colleges = meeting_queries.load_meeting_statutes(unit.session, meeting).votes_by_college
+    excess = find_excess_votes(voters, counted, has_colleges)
+    if excess is not None:
+        raise TooManyVotesError(excess[0], **excess[1])
+
+
+def compute_vote_figures(
+    unit: WriteUnit,
+    meeting: Meeting,
+    resolution: Resolution,
+    voters: Electorate,
+    quorum: QuorumSnapshot,
+    at: datetime,
+    casting: BallotChoice | None,
+) -> VoteFigures:
+    """Decide a resolution from its counts, entered live or afterwards. Raises ``UnsettledTieError``."""
+    session = unit.session
+    counted = queries.load_counts(session, resolution.id)
+    rule = queries.load_rule_at(session, resolution, voters, at)
+    casting = queries.find_chair_choice(session, meeting.id, resolution.id, at) or casting
+    decision = queries.compute_resolution_decision(session, meeting, rule, counted, voters, casting)
+    if decision.awaits_casting:
+        raise UnsettledTieError(TIED_VOTE)
+    return copy_fields(
+        VoteFigures,
+        decision,
+        at=at,
+        opened_at=at,
+        ways=compute_turnout_by_channel(voters),
+        votes_present=voters.votes,
+        quorum=quorum,
+        tally=sum((count.tally for count in counted), VoteTally()),
+        by_way=queries.sum_by_channel(counted),
+        rule=rule,
+        score=serialize_fraction(decision.score),
+        explanation="",
+        casting=casting if decision.is_tie and rule.has_casting_vote else None,
+        recused=tuple(copy_fields(RecusalSnapshot, row) for row in queries.load_recusal_rows(session, resolution.id)),
+    )
 
 
 def label_with_vote_result(unit: WriteUnit, resolution: Resolution, figures: VoteFigures) -> None:
