@@ -50,11 +50,11 @@ def write_demo_documents(folder: Path) -> list[Path]:
         _write_report_with_photo(app, folder)
         for meeting in app.meetings.meetings():
             numbers = [resolution.number for resolution in app.voting.resolutions(meeting.id) if resolution.figures]
-            if numbers and app.minute_book.approval(meeting.id).next_step is MinutesState.SIGNED:
+            if numbers and app.minute_book.approval(meeting.id).state in (MinutesState.NONE, MinutesState.DRAFT):
                 annex = AddAnnex(meeting_id=meeting.id, title="Budget", file_name="budget.csv", content=b"Poste;Euros")
                 app.minutes.add_annex(annex)
                 (folder / "signed-annexed.pdf").write_bytes(
-                    app.minute_book.signed_document_pdf(app.minute_book.sign(meeting.id))
+                    app.minute_book.signed_document_pdf(app.minute_book.finish(meeting.id))
                 )
             if numbers:
                 app.print_minutes(meeting.reference, folder / f"minutes-{meeting.reference}.pdf")

@@ -317,9 +317,7 @@ class _ClubBuilder:
             meeting.vote(resolution_id, opening + timedelta(minutes=10 * rank), abstentions=rank % 3 // 2)
         app.live_meeting.close_meeting(meeting_id, meeting.time_at(20, 50))
         meeting.write_minutes(president)
-        app.minute_book.sign(meeting_id, held_on + timedelta(days=7), place=app.association.detail().city)
-        app.minute_book.approve(meeting_id, on=held_on + timedelta(days=28))
-        app.minute_book.seal(meeting_id)
+        app.minute_book.finish(meeting_id, held_on + timedelta(days=7), place=app.association.detail().city)
         self._add_election(app.meetings.save_meeting(replace(assembly, held_on=coming_on)))
 
     def _add_election(self, meeting_id: int) -> None:

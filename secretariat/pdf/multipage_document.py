@@ -29,8 +29,9 @@ def write_block_pages(
     *,
     progress: Progress | None = None,
     mark: str = "",
+    last_mark: str = "",
 ) -> int:
-    """Write the blocks on as many pages as needed, with ``mark`` in each footer; return the page count."""
+    """Write the blocks with ``mark`` in each footer, or ``last_mark`` in the last one; return the page count."""
     pages = paginate_document(pdf, blocks)
     for number, runs in enumerate(pages, start=1):
         canvas = pdf.new_canvas()
@@ -48,7 +49,13 @@ def write_block_pages(
             for strip in block.strips[run.start : run.end]:
                 strip.draw(canvas, top)
                 top += strip.height
-        draw_footer(canvas, head, page=number, page_count=len(pages), mark=mark)
+        draw_footer(
+            canvas,
+            head,
+            page=number,
+            page_count=len(pages),
+            mark=last_mark if last_mark and number == len(pages) else mark,
+        )
         pdf.add_page(canvas)
         if progress is not None:
             progress.update(number, len(pages))

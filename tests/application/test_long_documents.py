@@ -129,9 +129,7 @@ def test_the_minutes_print_a_resolution_of_three_pages_whole(app: Application, c
     )
     missing = [message for message, _values in app.minutes.missing_content(board.meeting)]
     assert not [message for message in missing if "resolution" in message]
-    signed = app.minute_book.sign(board.meeting)
-    app.minute_book.approve(board.meeting, None, at(17, 0).date())
-    app.minute_book.seal(board.meeting)
+    signed = app.minute_book.finish(board.meeting)
     pages = [flat(page) for page in texts(sealed_pdf(app, board.meeting))]
     whole = " ".join(pages)
     reached = -1

@@ -14,7 +14,7 @@ from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
 from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
-from secretariat.features.meetings.minute_book.rows import SealRow
+from secretariat.features.meetings.minute_book.rows import SealRow, SignedDocumentRow
 from secretariat.features.meetings.minute_book.rules import compute_chain_fingerprint, to_canonical_json
 from secretariat.features.meetings.minutes.documents import build_full_minutes
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
@@ -24,12 +24,18 @@ from secretariat.features.members.rules import Channel
 
 
 def seal_minutes(app: Application, meeting_id: int) -> SealRow:
-    """Sign and approve written minutes where needed, then seal them."""
-    if app.minute_book.approval(meeting_id).next_step is MinutesState.SIGNED:
-        app.minute_book.sign(meeting_id)
-    if app.minute_book.approval(meeting_id).next_step is MinutesState.APPROVED:
-        app.minute_book.approve(meeting_id)
-    return app.minute_book.seal(meeting_id)
+    """Finish the minutes if needed, and return their last entry in the minute book."""
+    if app.minute_book.approval(meeting_id).state is not MinutesState.SEALED:
+        app.minute_book.finish(meeting_id)
+    return app.minute_book.entries(meeting_id)[-1]
+
+
+def finish_again(app: Application, meeting_id: int) -> SignedDocumentRow:
+    """Add a version of finished minutes with one more sentence."""
+    app.minute_book.correct(meeting_id)
+    body = app.meetings.minutes(meeting_id).body
+    app.minutes.save_text(meeting_id, body, f"{body}\n\nUne précision.\n")
+    return app.minute_book.finish(meeting_id)
 
 
 def seal_in_legacy_format(app: Application, meeting_id: int) -> None:
@@ -94,11 +100,10 @@ def send_minutes(app: Application, text: Correspondence, count: int | None = Non
 
 
 def forge_minute_book(app: Application, meeting_id: int) -> None:
-    """Reverse a vote in the database, then sign and seal all minutes again in the same order and on the same dates."""
+    """Reverse a vote in the database, then finish all minutes again in the same order and on the same dates."""
     with app.store.read() as unit:
         documents = unit.session.scalars(select(SignedDocument).order_by(SignedDocument.id))
         order = [(document.meeting_id, document.signed_on) for document in documents]
-    sealed = [row.meeting_id for row in app.minute_book.entries()]
     with app.store.engine.execution_options(secretariat_write=True).begin() as connection:
         for statement in (
             "DELETE FROM seal",
@@ -110,9 +115,7 @@ def forge_minute_book(app: Application, meeting_id: int) -> None:
         ):
             connection.execute(text(statement), {"id": meeting_id})
     for signed_meeting_id, signed_on in order:
-        app.minute_book.sign(signed_meeting_id, signed_on)
-        if signed_meeting_id in sealed:
-            app.minute_book.seal(signed_meeting_id)
+        app.minute_book.finish(signed_meeting_id, signed_on)
 
 
 def sealed_pdf(app: Application, meeting_id: int) -> bytes:

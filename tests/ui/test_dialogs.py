@@ -62,8 +62,8 @@ from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
+from secretariat.features.meetings.ui.minutes.finishing import ApproveDialog, FinishDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.ui.minutes.signing import ApproveDialog, ErratumDialog, SignDialog
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog, PrefecturePackDialog
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.member_directory.ui.address_labels_dialog import AddressLabelsDialog
@@ -318,7 +318,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     EvotingDialog: on_meeting(lambda page, _detail: page.context.go_to(OnlineVotingRoute())),
     SecondMeetingDialog: on_meeting(second_call),
     ApproveDialog: on_meeting(lambda page, detail: ApproveDialog(page.context, page, detail, (), print).open()),
-    SignDialog: on_meeting(lambda page, detail: SignDialog(page.context, page, detail, ("Léa",), (), print).open()),
+    FinishDialog: on_meeting(lambda page, detail: FinishDialog(page.context, page, detail, (), print).open()),
     MailAccountDialog: on_mail(lambda page, _row: open_account_dialog(page, page.context)),
     MarkSentDialog: on_mail(lambda page, row: open_mark_sent_dialog(page, page.context, row.id)),
     ReturnedLetterDialog: on_mail(lambda page, _row: open_returned_letter_dialog(page, page.context)),
@@ -327,7 +327,6 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
         lambda page, row: open_sent_message(page, page.context, page.context.opened.outbox.messages(row.id)[0])
     ),
     NewsletterReadersDialog: on_letter(lambda parts: parts._list_without_domains()),
-    ErratumDialog: on_meeting(lambda page, detail: ErratumDialog(page.context, page, detail, print).open()),
     FactDialog: a_vote,
     BadgesDialog: on_event(lambda page, detail: open_badges(page, page.context, detail)),
     EventAttendanceDialog: on_event(lambda page, detail: open_attendance(page, page.context, detail)),

@@ -24,7 +24,7 @@ from PySide6.QtWidgets import (
 
 import secretariat.features.bank.ui.line_match_pane
 import secretariat.features.events.ui.registration_and_ticket_forms
-import secretariat.features.meetings.ui.minutes.signing
+import secretariat.features.meetings.ui.minutes.finishing
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
 from secretariat.core.errors import UserError

@@ -57,14 +57,15 @@ def test_minutes_between_two_former_states_go_on_from_a_sensible_one(
         assert "brouillons" in minutes
         assert app.take_upgrade_notice() == []
         app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
-        draft, signed, approved = MinutesState.DRAFT, MinutesState.SIGNED, MinutesState.APPROVED
+        draft = MinutesState.DRAFT
+        approved = MinutesState.APPROVED
         assert [app.minute_book.approval(meeting_id).state for meeting_id in (1, 2, 3)] == [draft, draft, approved]
         with pytest.raises(NothingToUndoError, match="date d’avant la mise à jour"):
             app.undo(1)
         for meeting_id in (1, 2):
-            app.minute_book.sign(meeting_id)
-        assert [app.minute_book.approval(meeting_id).state for meeting_id in (1, 2)] == [signed, approved]
-        app.minute_book.seal(3)
+            app.minute_book.finish(meeting_id)
+        assert [app.minute_book.approval(meeting_id).approved_on for meeting_id in (1, 2)] == [None, date(2020, 6, 1)]
+        app.minute_book.finish(3)
         assert [document.signed_on for document in app.minute_book.approval(3).documents] == [date(2020, 6, 2)]
         assert app.minute_book.verify() is None
     finally:

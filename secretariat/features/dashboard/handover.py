@@ -171,7 +171,7 @@ def _iter_subjects(app: Application, today: date) -> Iterator[tuple[str, list[st
     yield _("Amounts owed"), list(_iter_amounts(app, today))
     yield _("Next meetings"), list(_iter_meetings(app))
     minutes = list(iter_minutes_todos(app.meetings.meetings(), today))
-    yield _("Minutes not signed"), list(map(_format_todo, minutes))
+    yield _("Minutes to finish"), list(map(_format_todo, minutes))
     now = app.clock.now().astimezone(app.zone)
     todos = sort_todos(item for load in TODO_ITEMS.enabled(app.enabled_features) for item in load(app, now))
     yield _("To do"), [join_details(item.title, item.when) for item in todos if item not in minutes]

@@ -43,7 +43,7 @@ from secretariat.hookspecs.dashboard import (
     TodoItem,
     UpcomingDate,
 )
-from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
+from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_SUGGESTIONS, PaletteCommand, PaletteSuggestion
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -70,7 +70,6 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.db.change_journal import RowChange
     from secretariat.db.personal_data import PersonalDataSpec
-    from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
     from secretariat.features.committees.rows import CommitteeWarning
@@ -111,10 +110,8 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
 
 @BEFORE_COMMIT.implement(FEATURE)
 def _before_commit(unit: WriteUnit) -> None:
-    from secretariat.features.meetings.minute_book.approval_sync import sync_minutes_approvals
     from secretariat.features.meetings.offices.mandate_sync import sync_office_elections
 
-    sync_minutes_approvals(unit)
     sync_office_elections(unit)
 
 
@@ -136,16 +133,9 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
     yield from build_rules_notices(unit)
 
 
-@UNDO_HANDLERS.implement(FEATURE)
-def _get_undo_handlers() -> dict[str, UndoHandler]:
-    from secretariat.features.meetings.minute_book.service import KEEP_SEAL, reject_unsealing
-
-    return {KEEP_SEAL: reject_unsealing}
-
-
 @UNDO_GUARDS.implement(FEATURE)
 def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
-    from secretariat.features.meetings.minute_book.service import check_replay_allowed
+    from secretariat.features.meetings.minute_book.undo_guard import check_replay_allowed
     from secretariat.features.meetings.voting.vote_times import check_replay_preserves_votes
 
     check_replay_allowed(unit, changes)

@@ -206,7 +206,7 @@ class _LabelCommitteeSimulator:
             meeting.vote(vote.id, meeting.time_at(10, 25) + timedelta(minutes=20 * rank), against=rank % 2)
         app.live_meeting.close_meeting(meeting_id, meeting.time_at(12, 0))
         meeting.write_minutes(chair.name)
-        app.minute_book.sign(meeting_id, held_on + timedelta(days=3))
+        app.minute_book.finish(meeting_id, held_on + timedelta(days=3))
         return meeting_id
 
     def send_notifications(self, meeting_id: int, held_on: date) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import io
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 
 import docx
@@ -11,23 +11,21 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.errors import StaleRecordError
+from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.db.attachments import store_attachment
-from secretariat.db.errors import UndoConflictError
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.models import StatuteText
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.meetings.minute_book.service import SignatureUndoError
-from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesNotSignedError
-from secretariat.features.meetings.minutes.commands import CorrectVote, RecordExternalConvocation
+from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesNotFinishedError
+from secretariat.features.meetings.minutes.commands import CorrectVote
 from secretariat.features.meetings.rules import MinutesState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.meetings.voting.commands import GroupTally, RecordCounts
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from tests.helpers.meetings import vote_all_for
-from tests.helpers.minute_book import seal_minutes, send_minutes
+from tests.helpers.minute_book import finish_again, send_minutes
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.after_the_assembly import held, next_assembly, open_assembly
 from tests.helpers.services.minute_book import change
@@ -48,32 +46,31 @@ def first_vote(app: Application, clock: FixedClock) -> tuple[int, int]:
 
 def test_the_first_resolution_of_the_next_assembly_approves_signed_minutes(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
     following, resolution = first_vote(app, clock)
     waiting = app.minute_book.approval(meeting)
     assert waiting.approving is not None
-    assert (waiting.state, waiting.approving.id, waiting.approving.position) == (MinutesState.SIGNED, following, 1)
+    assert (waiting.state, waiting.approving.id, waiting.approving.position) == (MinutesState.SEALED, following, 1)
     vote_all_for(app, resolution)
     assert_undoable(app, lambda: app.voting.proclaim(resolution))
     approved = app.minute_book.approval(meeting)
-    assert (approved.state, approved.approved_on) == (MinutesState.APPROVED, date(2028, 6, 15))
-    app.minute_book.seal(meeting)
+    assert (approved.state, approved.approved_on) == (MinutesState.SEALED, date(2028, 6, 15))
     assert app.minute_book.verify() is None
 
 
 def test_a_rejected_resolution_approves_nothing(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
     _following, resolution = first_vote(app, clock)
     against = VoteTally(against_count=app.voting.vote_detail(resolution).votes_present)
     app.voting.record_counts(RecordCounts(resolution_id=resolution, counts=(GroupTally(tally=against),)))
     app.voting.proclaim(resolution)
-    assert app.minute_book.approval(meeting).state is MinutesState.SIGNED
+    assert app.minute_book.approval(meeting).approved_on is None
 
 
 def test_an_approval_follows_the_correction_of_its_vote(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
     following, resolution = first_vote(app, clock)
     against = (GroupTally(tally=VoteTally(against_count=app.voting.vote_detail(resolution).votes_present)),)
     vote_all_for(app, resolution)
@@ -82,7 +79,7 @@ def test_an_approval_follows_the_correction_of_its_vote(app: Application, clock:
     correction = CorrectVote(meeting_id=following, resolution_id=resolution, at=clock.now(), counts=against)
     app.minutes.correct_vote(correction)
     waiting = app.minute_book.approval(meeting)
-    assert (waiting.state, waiting.approved_on) == (MinutesState.SIGNED, None)
+    assert (waiting.state, waiting.approved_on) == (MinutesState.SEALED, None)
 
 
 def test_minutes_that_were_approved_as_a_draft_are_so_once_signed(app: Application, clock: FixedClock) -> None:
@@ -90,24 +87,23 @@ def test_minutes_that_were_approved_as_a_draft_are_so_once_signed(app: Applicati
     _following, resolution = first_vote(app, clock)
     vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
-    app.minute_book.sign(meeting)
-    assert app.minute_book.approval(meeting).next_step is MinutesState.SEALED
+    app.minute_book.finish(meeting)
+    assert app.minute_book.approval(meeting).approved_on == date(2028, 6, 15)
 
 
-def test_statutes_without_approval_put_none_on_the_agenda_and_seal_what_is_signed(
-    app: Application, clock: FixedClock
-) -> None:
+def test_statutes_without_approval_put_none_on_the_agenda(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
     set_rule(app, "minutes_approved", False, MeetingKind.ORDINARY)
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
     assert AgendaSubject.MINUTES not in [item.subject for item in app.meetings.detail(next_assembly(app)).agenda]
-    assert app.minute_book.seal(meeting).number == 1
+    with pytest.raises(UserError, match="ne prévoient pas"):
+        app.minute_book.approve(meeting)
 
 
 def test_a_changed_article_is_to_be_declared_and_its_rule_updated(app: Application, clock: FixedClock) -> None:
     """TV-AG-08; no rule comes from article 30."""
     meeting = held(app, clock)
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
     left = app.minute_book.post_meeting_tasks(meeting)
     assert left.deadline is not None
     assert (left.deadline.target, left.articles, left.declared_on) == (date(2027, 9, 17), ("12",), None)
@@ -128,22 +124,22 @@ def test_a_word_export_says_whether_it_is_a_draft_or_a_copy(app: Application, cl
         return [paragraph.text for paragraph in docx.Document(file).paragraphs]
 
     assert "Brouillon" in export_lines()
-    app.minute_book.sign(meeting)
-    copy = "Copie du procès-verbal signé. L’original est le PDF signé."
+    app.minute_book.finish(meeting)
+    copy = "Copie du procès-verbal. L’original est le PDF archivé."
     assert copy in export_lines()
     assert "Brouillon" not in export_lines()
-    app.minute_book.add_erratum(meeting, "Lire « 2028 ».")
-    assert f"{copy} Ce procès-verbal a un rectificatif." in export_lines()
+    finish_again(app, meeting)
+    assert any(line.endswith("(version 2)") for line in export_lines())
 
 
 def test_the_pack_holds_what_was_signed_and_never_the_statutes_of_before(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     meeting = held(app, clock)
-    with pytest.raises(MinutesNotSignedError):
+    with pytest.raises(MinutesNotFinishedError):
         app.minute_book.build_filing_pack(meeting)
-    signed = app.minute_book.sign(meeting)
-    app.minute_book.add_erratum(meeting, "Lire « 2028 ».")
+    app.minute_book.finish(meeting)
+    signed = finish_again(app, meeting)
 
     def give_statutes(on: date) -> None:
         with app.store.write("Statutes") as unit:
@@ -161,12 +157,11 @@ def test_the_pack_holds_what_was_signed_and_never_the_statutes_of_before(
     assert list(files) == [
         "00 Que faire de ce dossier.pdf",
         "01 Procès-verbal 2027-AGO-01.pdf",
-        "02 Rectificatif 1.pdf",
-        "03 Annexe 1-Budget 2028.csv",
-        "04 Extrait certifié conforme.pdf",
-        "05 Statuts.pdf",
+        "02 Annexe 1-Budget 2028.csv",
+        "03 Extrait certifié conforme.pdf",
+        "04 Statuts.pdf",
     ]
-    guide, minutes, _erratum, annex, extract, statutes = files.values()
+    guide, minutes, annex, extract, statutes = files.values()
     assert (minutes, annex, statutes) == (
         app.minute_book.signed_document_pdf(signed),
         b"Poste;Montant",
@@ -175,7 +170,7 @@ def test_the_pack_holds_what_was_signed_and_never_the_statutes_of_before(
     guide_text = flat(" ".join(texts(guide)))
     assert all(phrase in guide_text for phrase in ("17 septembre 2027", "13972", "Aucun dirigeant"))
     guide_text = flat(" ".join(texts(extract)))
-    assert ("article 12" in guide_text, "Le budget est adopté" in guide_text, "a été rectifié" in guide_text) == (
+    assert ("article 12" in guide_text, "Le budget est adopté" in guide_text, "(version 2)" in guide_text) == (
         True,
         False,
         True,
@@ -185,26 +180,22 @@ def test_the_pack_holds_what_was_signed_and_never_the_statutes_of_before(
 
 def test_an_extract_of_a_draft_says_so(app: Application, clock: FixedClock) -> None:
     app.minute_book.print_extract(held(app, clock), (1,), file := io.BytesIO())
-    assert "pas encore signé" in flat(" ".join(texts(file.getvalue())))
+    assert "pas encore terminé" in flat(" ".join(texts(file.getvalue())))
 
 
 def test_a_changed_annex_is_found(app: Application, clock: FixedClock) -> None:
-    app.minute_book.sign(held(app, clock))
+    app.minute_book.finish(held(app, clock))
     change(app, "UPDATE attachment SET content = :content WHERE file_name = 'budget.csv'", content=b"Autre")
     assert "une annexe a été modifiée" in str(app.minute_book.verify())
 
 
-def test_minutes_go_once_to_the_members_with_their_annexes_and_are_not_unsigned_afterwards(
-    app: Application, clock: FixedClock
-) -> None:
+def test_each_version_goes_once_to_the_members_with_its_annexes(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
-    with pytest.raises(MinutesNotSignedError):
+    with pytest.raises(MinutesNotFinishedError):
         app.minute_book.build_minutes_letters(meeting)
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
     before = app.minute_book.build_minutes_letters(meeting)
-    app.undo()
-    signed = app.minute_book.sign(meeting, date(2027, 6, 18))
-    signing = app.undo_log.next_undo()
+    signed = finish_again(app, meeting)
     with pytest.raises(StaleRecordError):
         send_minutes(app, before)
     mailing = send_minutes(app, app.minute_book.build_minutes_letters(meeting))
@@ -221,24 +212,9 @@ def test_minutes_go_once_to_the_members_with_their_annexes_and_are_not_unsigned_
         for addressee in app.minute_book.build_minutes_letters(meeting).addressees
     }
     assert all(again[message.party_id] for message in messages)
-    with pytest.raises(UndoConflictError, match="Envoi"):
-        app.undo(signing)
-
-
-def test_only_the_last_signature_is_undone(app: Application, clock: FixedClock) -> None:
-    meeting = held(app, clock)
-    app.minute_book.sign(meeting)
-    signing = app.undo_log.next_undo()
-    following, resolution = first_vote(app, clock)
-    app.voting.mark_not_put_to_vote(resolution, "Reporté")
-    app.live_meeting.close_meeting(following)
-    app.minutes.record_external_convocation(
-        RecordExternalConvocation(meeting_id=following, sent_on=date(2028, 5, 26), channel=None)
-    )
-    seal_minutes(app, following)
-    with pytest.raises(SignatureUndoError, match="d’autres procès-verbaux"):
-        app.undo(signing)
-    assert app.minute_book.verify() is None
+    clock.instant += timedelta(minutes=5)
+    finish_again(app, meeting)
+    assert app.minute_book.post_meeting_tasks(meeting).sent_count == 0
 
 
 def test_the_pack_names_who_left_the_board_and_keeps_an_office(app: Application, clock: FixedClock) -> None:
@@ -251,13 +227,13 @@ def test_the_pack_names_who_left_the_board_and_keeps_an_office(app: Application,
     mandate_id = app.committees.save_mandate(SaveMandate(body_id=board, function=MandateFunction.MEMBER, **his))
     app.committees.save_mandate(SaveMandate(body_id=bureau, function=MandateFunction.TREASURER, **his))
     app.committees.end_mandate(EndMandate(mandate_id=mandate_id, ended_on=app.today))
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
     assert app.minute_book.build_filing_pack(meeting).missing[0].startswith("Karim Khelifi quitte le conseil")
 
 
 def test_the_pack_names_the_offices_that_nobody_holds(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
     notices = []
     functions = MandateFunction.MEMBER, MandateFunction.CO_PRESIDENT, MandateFunction.TREASURER

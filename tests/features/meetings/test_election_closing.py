@@ -15,7 +15,7 @@ from secretariat.features.committees.models import Mandate
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut
 from secretariat.features.meetings.minutes.queries.resolutions_and_elections import load_ballot_choices
-from secretariat.features.meetings.service.base_and_state_checks import MeetingEndedError, MeetingSealedError
+from secretariat.features.meetings.service.base_and_state_checks import MeetingEndedError, MinutesLockedError
 from secretariat.features.meetings.text import format_reasons
 from secretariat.features.meetings.voting.commands import RecordCounts, SaveResolution
 from secretariat.features.meetings.voting.models import Candidate, Election
@@ -212,9 +212,7 @@ def seal(app: Application, meeting: int) -> None:
     app.meetings.save_minutes(
         SaveMinutes(meeting_id=meeting, body=body, chaired_by="Alix Renard", secretary="Léa Guérin")
     )
-    app.minute_book.sign(meeting)
-    app.minute_book.approve(meeting)
-    app.minute_book.seal(meeting)
+    app.minute_book.finish(meeting)
 
 
 def test_closing_the_sitting_ends_the_election_that_was_voted(app: Application, clock: FixedClock) -> None:
@@ -318,9 +316,9 @@ def test_sealed_minutes_keep_their_election_as_it_is(app: Application, clock: Fi
     app.live_meeting.close_meeting(board.meeting)
     reopened(app, election)
     seal(app, board.meeting)
-    with pytest.raises(MeetingSealedError):
+    with pytest.raises(MinutesLockedError):
         app.voting.close_election(election)
-    with pytest.raises(MeetingSealedError):
+    with pytest.raises(MinutesLockedError):
         app.voting.withdraw_candidate(hugo)
     assert app.minute_book.verify() is None
 

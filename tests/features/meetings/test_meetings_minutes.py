@@ -77,9 +77,9 @@ def test_minutes_follow_their_steps_and_are_locked_once_signed(app: Application,
     meeting = prepare(app).meeting_id
     version = save(app, meeting)
     with pytest.raises(MeetingStateError, match="pas encore eu lieu"):
-        app.minute_book.sign(meeting, is_held=True)
+        app.minute_book.finish(meeting)
     clock.instant += timedelta(days=30)
-    for step in (lambda: app.minute_book.sign(meeting, is_held=True), lambda: app.minute_book.approve(meeting)):
+    for step in (lambda: app.minute_book.finish(meeting), lambda: app.minute_book.approve(meeting)):
         assert_undoable(app, step)
         with pytest.raises(MinutesLockedError):
             save(app, meeting, "Trop tard", version)

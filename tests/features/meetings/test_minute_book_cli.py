@@ -33,11 +33,11 @@ def test_minutes_go_to_the_register_by_commands_and_their_paper_is_compared(
     def register(*arguments: object) -> CliResult:
         return run("--db", demo, "register", *arguments)
 
-    assert "brouillon" in register("seal", draft).err
-    fingerprint = register("sign", draft).out.partition("SHA-256 ")[2].strip()
+    assert "brouillon" in register("correct", draft).err
+    fingerprint = register("finish", draft).out.partition("SHA-256 ")[2].strip()
     assert "--on" in register("approve", draft).err  # today does not stand for the day of the approval
     day = next(row["starts_at"] for row in meetings if row["reference"] == draft)[:10]
-    for step, *more in (("erratum", "Lire « mardi »."), ("approve", "--on", day), ("seal",), ("pack", str(tmp_path))):
+    for step, *more in (("correct",), ("finish",), ("approve", "--on", day), ("pack", str(tmp_path))):
         assert register(step, draft, *more).code == 0
     (minutes,) = tmp_path.glob("*/01 *.pdf")
     result = register("verify", minutes, "--fingerprint", fingerprint)

@@ -20,7 +20,6 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.attachments import store_attachment
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveMeeting, SaveMinutes
-from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.meetings.minute_book.models import Seal
 from secretariat.features.meetings.minute_book.queries import find_last_seal
 from secretariat.features.meetings.minute_book.rules import (
@@ -32,8 +31,8 @@ from secretariat.features.meetings.minute_book.rules import (
 from secretariat.features.meetings.minutes.commands import AddAnnex
 from secretariat.formats.rfc3161_timestamp_reader import read_stamp
 from secretariat.formats.table_types import UnreadableFileError
-from tests.helpers.minute_book import forge_minute_book, seal_in_legacy_format, seal_minutes, send_minutes
-from tests.helpers.services.after_the_assembly import held, next_assembly
+from tests.helpers.minute_book import finish_again, forge_minute_book, seal_in_legacy_format, seal_minutes, send_minutes
+from tests.helpers.services.after_the_assembly import held
 from tests.helpers.services.minute_book import change
 
 pytestmark = pytest.mark.slow  # whole meetings
@@ -50,17 +49,8 @@ def later_minutes(app: Application) -> int:
     """Those of a bureau that met the same evening."""
     meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BUREAU, held_on=app.today, starts=time(21)))
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
-    app.minute_book.sign(meeting, is_held=True)
+    app.minute_book.finish(meeting)
     return meeting
-
-
-def that_leave(app: Application, meeting: int, following: int, folder: Path) -> list[Path | str]:
-    """Write an extract, printed convocations and an e-mail draft; return their paths."""
-    folder.mkdir()
-    app.minute_book.print_extract(meeting, (1,), folder / "extrait.pdf")
-    print_convocations(app, app.meetings.detail(following).reference, folder / "convocations.pdf")
-    mailing = send_minutes(app, app.meetings.convocation_letters(following), count=1)
-    return [folder / "extrait.pdf", folder / "convocations.pdf", *app.draft_files.write(mailing, folder)]
 
 
 def disagreeing(app: Application, documents: list[Path | str]) -> list[Path | str]:
@@ -76,7 +66,7 @@ def test_a_forger_is_found_out_by_each_paper_that_left_once_the_minutes_were_sig
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     meeting = held(app, clock)
-    signed, following = app.minute_book.sign(meeting), next_assembly(app)
+    signed = app.minute_book.finish(meeting)
     app.minute_book.print_minutes(meeting, tmp_path / "signé.pdf")
     (mail,) = app.draft_files.write(
         send_minutes(app, app.minute_book.build_minutes_letters(meeting), count=1), tmp_path / "PV"
@@ -86,13 +76,11 @@ def test_a_forger_is_found_out_by_each_paper_that_left_once_the_minutes_were_sig
         f"Subject: Re: PV\nContent-Type: text/plain; charset=utf-8\n\nMerci.\n> {signed.citation}\n", "utf-8"
     )
     documents: list[Path | str] = [tmp_path / "signé.pdf", mail, answer, signed.fingerprint[:16]]
-    documents += that_leave(app, meeting, following, tmp_path / "a")
     later = later_minutes(app)
     app.minute_book.print_minutes(later, tmp_path / "suivant.pdf")
     sealed = [seal_minutes(app, meeting_id) for meeting_id in (meeting, later)]
     app.minute_book.print_minute_book(tmp_path / "registre.pdf")
     documents += [tmp_path / "suivant.pdf", tmp_path / "registre.pdf", *(entry.fingerprint for entry in sealed)]
-    documents += that_leave(app, meeting, following, tmp_path / "b")
     assert app.minute_book.verify_against(documents).faults == ()
     forge_minute_book(app, meeting)
     assert app.minute_book.verify() is None, "the file agrees with itself"
@@ -103,7 +91,7 @@ def test_a_seat_that_only_opened_the_file_finds_it_out(
     app: Application, clock: FixedClock, target: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     meeting = held(app, clock)
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
 
     def check_from_other_workstation() -> tuple[str, ...]:
         with monkeypatch.context() as patch:
@@ -118,23 +106,13 @@ def test_a_seat_that_only_opened_the_file_finds_it_out(
     forge_minute_book(app, meeting)
     for _again in range(2):
         (fault,) = check_from_other_workstation()
-        assert "« Procès-verbal 2027-AGO-01, signé le 17/06/2027 » a été modifié" in fault.replace("\u00a0", " ")
-
-
-def test_a_signature_that_was_undone_is_told_by_the_seat_and_refused_by_its_paper(
-    app: Application, clock: FixedClock
-) -> None:
-    signed = app.minute_book.sign(held(app, clock))
-    app.undo()
-    comparison = app.minute_book.verify_against()
-    assert (comparison.faults, "annulé depuis" in comparison.evidence_checks[-1].text) == ((), True)
-    assert "la signature a été annulée" in app.minute_book.verify_against([signed.fingerprint]).verdict
+        assert "« Registre des procès-verbaux, n° 1 » a été modifié" in fault.replace("\u00a0", " ")
 
 
 def test_another_text_under_the_true_fingerprint_is_found(app: Application, clock: FixedClock, tmp_path: Path) -> None:
     """A PDF cannot hold its own digest: its pages are compared with the archived ones."""
     meeting = held(app, clock)
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
     later = later_minutes(app)
     for name, meeting_id in (("true", meeting), ("other", later)):
         app.minute_book.print_minutes(meeting_id, tmp_path / f"{name}.pdf")
@@ -152,26 +130,13 @@ def test_a_register_sealed_in_the_former_order_holds_goes_on_and_is_witnessed(
     seal_in_legacy_format(app, meeting)
     before = app.minute_book.entries()
     app.minute_book.print_minutes(meeting, document := tmp_path / "scellé.pdf")
-    app.minute_book.add_erratum(meeting, "Une précision.")
+    finish_again(app, meeting)
     seal_minutes(app, later_minutes(app))
     assert (app.minute_book.entries()[:1], len(app.minute_book.entries())) == (before, 3)
     assert [document.number for document in app.minute_book.approval(meeting).documents] == [1, 2]
     assert app.minute_book.verify_against([document]).faults == ()
     change(app, "UPDATE minutes SET body = 'Autre' WHERE meeting_id = :meeting", meeting=meeting)
     assert "le texte du procès-verbal a été modifié" in app.minute_book.verify_against([document]).verdict
-
-
-def test_the_first_erratum_to_minutes_signed_in_the_former_order_is_undone_and_made_again(
-    app: Application, clock: FixedClock
-) -> None:
-    meeting = held(app, clock)
-    app.minute_book.sign(meeting)
-    change(app, "DELETE FROM signed_paper WHERE meeting_id = :meeting", meeting=meeting)
-    app.minute_book.add_erratum(meeting, "Une précision.")
-    app.undo()
-    assert app.minute_book.approval(meeting).documents == ()
-    app.redo()
-    assert (len(app.minute_book.approval(meeting).documents), app.minute_book.verify()) == (2, None)
 
 
 def test_a_paper_without_a_fingerprint_proves_nothing_and_says_so(
@@ -201,7 +166,7 @@ def test_a_file_with_an_old_time_stamp_still_opens_and_verifies(
     app.minutes.add_annex(
         AddAnnex(meeting_id=bureau, title="Horodatage", file_name=stamp.name, content=stamp.read_bytes())
     )
-    app.minute_book.sign(bureau, is_held=True)
+    app.minute_book.finish(bureau)
     app.close()
     with closing(open_association(target, Settings(), clock=clock)) as reopened:
         assert reopened.minute_book.verify() is None
@@ -219,7 +184,7 @@ def test_pages_that_nobody_signed_are_found_though_their_seal_follows_the_last_o
     if is_former:
         seal_in_legacy_format(app, meeting)
         if kind is SealKind.ERRATUM:
-            app.minute_book.add_erratum(meeting, "Lire 16.")
+            finish_again(app, meeting)
     else:
         seal_minutes(app, meeting)
     assert app.minute_book.verify() is None

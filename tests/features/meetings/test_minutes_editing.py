@@ -150,7 +150,7 @@ def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature
     )
     writing.begin_minutes(meeting)
     writing.save_text(meeting, kept := app.meetings.minutes(meeting).body, f"{kept}\n\nOrdre du jour : budget.")
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
     for action in (*actions.values(), lambda: writing.save_text(meeting, "", "Trop tard")):
         with pytest.raises(MinutesLockedError):
             action()

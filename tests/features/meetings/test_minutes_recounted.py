@@ -143,7 +143,7 @@ def test_minutes_ask_for_the_convocation_and_once_signed_hold_their_annexes(held
         False,
         False,
     )
-    signed = app.minute_book.sign(held.meeting, EVENING.date())
+    signed = app.minute_book.finish(held.meeting, EVENING.date())
     pdf = pypdfium2.PdfDocument(app.minute_book.signed_document_pdf(signed))
     inside = map(pdf.get_attachment, range(pdf.count_attachments()))
     files = {attachment.get_name(): bytes(attachment.get_data()) for attachment in inside}

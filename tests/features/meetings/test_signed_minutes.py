@@ -1,4 +1,4 @@
-"""From the signature on, nothing that the minutes print changes: only the seal and the erratum are left."""
+"""Nothing that finished minutes print changes, except through a correction."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services import meetings_sample
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board
 from tests.helpers.services.voting_sample import add_resolution
-from tests.helpers.tables import assert_undoable, dump_tables
+from tests.helpers.tables import dump_tables
 
 Writes = dict[str, Callable[[], object]]
 
@@ -55,7 +55,7 @@ def french() -> Iterator[None]:
 
 def sign(app: Application, meeting: int) -> None:
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
 
 
 def sign_as_formerly(app: Application, meeting: int) -> None:
@@ -155,7 +155,7 @@ def test_nothing_that_signed_minutes_print_is_written(app: Application, clock: F
     sign_as_formerly(app, meeting)
     before = dump_tables(app.store)
     for what, write in writes.items():
-        with pytest.raises(MinutesLockedError, match="signé"):
+        with pytest.raises(MinutesLockedError, match="terminé"):
             write()
         assert dump_tables(app.store) == before, what
 
@@ -205,20 +205,20 @@ def test_the_sealed_minutes_name_those_who_were_there_when_they_were_signed(
     assert "Brume" not in printed.partition("Absents")[0]
 
 
-def test_a_signature_is_taken_back_and_made_again(app: Application, clock: FixedClock) -> None:
+def test_minutes_are_finished_only_once_the_meeting_is_closed(app: Application, clock: FixedClock) -> None:
     meeting, _writes = every_write(app, clock)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
     with pytest.raises(UserError, match="encore ouverte"):
-        app.minute_book.sign(meeting, is_held=True)
+        app.minute_book.finish(meeting)
     close(app, clock, meeting)
-    assert_undoable(app, lambda: app.minute_book.sign(meeting))
+    assert app.minute_book.finish(meeting).number == 1
 
 
 def test_a_meeting_is_still_recorded_as_held_after_the_signature(app: Application, clock: FixedClock) -> None:
     meeting, _writes = every_write(app, clock)
     sign_as_formerly(app, meeting)
-    assert_undoable(app, lambda: app.meetings.end_meeting(meeting, MeetingState.CLOSED))
-    app.minute_book.seal(meeting)
+    app.minute_book.finish(meeting)
+    assert app.meetings.detail(meeting).state is MeetingState.CLOSED
     assert app.meetings.detail(meeting).minutes_state is MinutesState.SEALED
 
 

@@ -102,10 +102,10 @@ def _begin_minutes(app: Application) -> tuple[int, list[int], int, int]:
 def test_signing_needs_every_result_but_no_convocation_or_secretary(assembly: Assembly) -> None:
     assert len(assembly.list_required()) == 2
     with pytest.raises(UserError, match="Budget"):
-        assembly.app.minute_book.sign(assembly.id, is_held=True)
+        assembly.app.minute_book.finish(assembly.id)
     assembly.vote({}, outcome=ResolutionState.REJECTED)
     assembly.app.minutes.skip_topic(assembly.election)
-    assembly.app.minute_book.sign(assembly.id, is_held=True)
+    assembly.app.minute_book.finish(assembly.id)
     assert "Ce point n’a pas été traité." in assembly.app.meetings.minutes(assembly.id).body
 
 

@@ -233,7 +233,7 @@ def play(app: Application, clock: FixedClock, network: AssemblySample, folder: P
 
 def approve_and_seal(app: Application, clock: FixedClock, meeting: int) -> None:
     """Signed at once; the next assembly approves; then the seal."""
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
     following = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2028, 6, 15), starts=time(18, 30), with_typical_agenda=True)
     )
@@ -241,7 +241,6 @@ def approve_and_seal(app: Application, clock: FixedClock, meeting: int) -> None:
     assert "17 juin 2027" in titles[0].replace("\u00a0", " ")
     clock.instant = datetime(2028, 6, 15, 19, tzinfo=ZoneInfo("Europe/Paris"))
     app.minute_book.approve(meeting, following)
-    app.minute_book.seal(meeting)
     assert app.meetings.detail(meeting).minutes_state is MinutesState.SEALED
 
 

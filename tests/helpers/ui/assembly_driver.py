@@ -28,7 +28,7 @@ from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute,
 from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-from secretariat.features.meetings.ui.minutes.signing import ApproveDialog, SignDialog
+from secretariat.features.meetings.ui.minutes.finishing import ApproveDialog, FinishDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.statutes.question_card import BlankField
 from secretariat.features.members.commands import NewContact, NewMemberData, SaveCategory
@@ -311,16 +311,16 @@ class AssemblyDriver:
 
     # The minutes
 
-    def sign(self, optional: str = "") -> None:
-        """Sign the minutes, checking that nothing is missing and that exactly ``optional`` may be added."""
-        self.click(header_of(self.page).sign)
-        sign_dialog = dialog(SignDialog)
+    def finish(self, optional: str = "") -> None:
+        """Finish the minutes, checking that nothing is missing and that exactly ``optional`` may be added."""
+        self.click(header_of(self.page).finish)
+        sign_dialog = dialog(FinishDialog)
         text = visible_text(sign_dialog)
         assert "manquante" not in text
         assert text.partition("facultative peut être ajoutée")[2].strip(" .") == optional, text
-        assert sign_dialog.submit_button.text() == ("Signer quand même" if optional else "Signer")
+        assert sign_dialog.submit_button.text() == "Terminer"
         self.click(sign_dialog.submit_button)
-        assert self.app.meetings.detail(self.meeting).minutes_state is MinutesState.SIGNED
+        assert self.app.meetings.detail(self.meeting).minutes_state is MinutesState.SEALED
 
     def note_approval(self) -> None:
         """Record the approval of the minutes with the default meeting and date."""
@@ -328,10 +328,8 @@ class AssemblyDriver:
         self.click(panel_of(self.page).buttons["approve"])
         self.click(dialog(ApproveDialog).submit_button)
 
-    def seal(self) -> str:
-        """Seal the approved minutes, verify the minute book and return the archived PDF's text."""
-        self.go(MeetingStep.MINUTES)
-        self.click(header_of(self.page).seal)
+    def read_archive(self) -> str:
+        """Verify the minute book and return the archived PDF's text."""
         assert self.app.meetings.detail(self.meeting).minutes_state is MinutesState.SEALED
         assert self.app.minute_book.verify() is None
         return read_pdf_body(sealed_pdf(self.app, self.meeting))

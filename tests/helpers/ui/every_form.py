@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit, QPushButton,
 
 import secretariat.features.bank.ui.line_match_pane
 import secretariat.features.events.ui.registration_and_ticket_forms
-import secretariat.features.meetings.ui.minutes.signing
+import secretariat.features.meetings.ui.minutes.finishing
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
 from secretariat.core.routes import CommitteesRoute, DuesRoute
@@ -69,7 +69,7 @@ from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.routes import LiveMeetingRoute
-from secretariat.features.meetings.rules import MeetingState, MinutesState
+from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.ui.decisions_view import DecisionEditor
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.current_item_pane import NewResolutionEditor
@@ -80,8 +80,8 @@ from secretariat.features.meetings.ui.meeting_forms import (
     MeetingForm,
     SecondMeetingDialog,
 )
+from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.ui.minutes.signing import MinutesWorkflow
 from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
 from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard
 from secretariat.features.member_directory.rows import MemberRow
@@ -529,16 +529,12 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "meetings, election": [(ElectionSetupDialog, an_election)],
     "meetings, minutes": [
         (
-            secretariat.features.meetings.ui.minutes.signing._StepDialog,
-            minutes("CA-04", lambda course: course.advance_to(MinutesState.SIGNED)),
+            secretariat.features.meetings.ui.minutes.finishing._StepDialog,
+            minutes("CA-04", lambda course: course.finish()),
         ),
         (
-            secretariat.features.meetings.ui.minutes.signing._StepDialog,
-            minutes("CA-04", lambda course: course.advance_to(MinutesState.APPROVED)),
-        ),
-        (
-            secretariat.features.meetings.ui.minutes.signing._StepDialog,
-            minutes("CA-02", lambda course: course.add_erratum()),
+            secretariat.features.meetings.ui.minutes.finishing._StepDialog,
+            minutes("CA-04", lambda course: course.approve()),
         ),
     ],
     "meetings, fact": [(FactDialog, a_fact)],

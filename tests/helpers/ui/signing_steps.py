@@ -1,4 +1,4 @@
-"""Sign, approve and seal minutes through the meetings page."""
+"""Finish and approve minutes through the meetings page."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from typing import TypeVar
 
 from PySide6.QtWidgets import QApplication, QLabel, QWidget
 
+from secretariat.features.meetings.ui.minutes.finishing import ApproveDialog, FinishDialog
+from secretariat.features.meetings.ui.minutes.follow_up_panel import FinishedMinutesPanel
 from secretariat.features.meetings.ui.minutes.header import MinutesHeader
-from secretariat.features.meetings.ui.minutes.signatories_followup_panel import SignedMinutesPanel
-from secretariat.features.meetings.ui.minutes.signing import ApproveDialog, SignDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
 
 Dialog = TypeVar("Dialog", bound=QWidget)
@@ -29,16 +29,16 @@ def header_of(page: MeetingsPage) -> MinutesHeader:
     return header
 
 
-def panel_of(page: MeetingsPage) -> SignedMinutesPanel:
-    (panel,) = page.minutes.findChildren(SignedMinutesPanel)
+def panel_of(page: MeetingsPage) -> FinishedMinutesPanel:
+    (panel,) = page.minutes.findChildren(FinishedMinutesPanel)
     return panel
 
 
 def sign_minutes(page: MeetingsPage, settle: Callable[[], object]) -> None:
-    """Click « Faire signer », then « Signer »."""
-    header_of(page).sign.click()
+    """Click « Terminer », then confirm."""
+    header_of(page).finish.click()
     settle()
-    sign = dialog(SignDialog)
+    sign = dialog(FinishDialog)
     assert sign.submit_button.isVisible(), visible_text(sign)
     sign.submit_button.click()
     settle()
@@ -51,13 +51,3 @@ def record_as_approved(page: MeetingsPage, settle: Callable[[], object]) -> None
     settle()
     dialog(ApproveDialog).submit_button.click()
     settle()
-
-
-def seal(page: MeetingsPage, settle: Callable[[], object]) -> None:
-    """Click « Ajouter au registre… » and confirm."""
-    original_ask, page.context.ask = page.context.ask, lambda *_args, **_more: True
-    settle()
-    assert header_of(page).seal.isVisible()
-    header_of(page).seal.click()
-    settle()
-    page.context.ask = original_ask

@@ -16,6 +16,7 @@ down_revision = "0043"
 
 def upgrade() -> None:
     _share_resolution_texts()
+    _end_undo_of_signatures()
     _convert_votes_between_texts()
 
 
@@ -122,4 +123,12 @@ def _share_resolution_texts() -> None:
         " AND text = (SELECT details FROM agenda_item WHERE agenda_item.id = resolution.agenda_item_id)"
         " AND id IN (SELECT MIN(id) FROM resolution GROUP BY agenda_item_id)"
         " AND meeting_id IN (SELECT id FROM meeting WHERE minutes_state IN ('none', 'draft'))"
+    )
+
+
+def _end_undo_of_signatures() -> None:
+    """Refuse to undo or redo a signature, an erratum or a seal: archived minutes now change by a new version."""
+    op.execute(
+        "UPDATE journal_entry SET is_undoable = FALSE WHERE id IN"
+        " (SELECT entry_id FROM journal_change WHERE table_name IN ('signed_paper', 'seal'))"
     )

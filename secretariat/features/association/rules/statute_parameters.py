@@ -275,7 +275,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
             goes_with="secret_if_asked_by",
         ),
         _yes_no("statutes_vote_secret", N_("The statutes are changed by secret ballot"), False, kinds=ASSEMBLIES),
-        _yes_no("minutes_approved", N_("Minutes are approved by the next meeting"), True),
+        _yes_no("minutes_approved", N_("Minutes are approved by the next meeting"), False),
     ),
     *_build_group(
         StatuteRuleGroup.ELECTIONS,

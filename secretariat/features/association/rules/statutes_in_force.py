@@ -116,7 +116,7 @@ class Statutes:
     secret_if_asked_by: int | None = None
     secret_if_asked_share: Fraction | None = None
     statutes_vote_secret: bool = False
-    minutes_approved: bool = True
+    minutes_approved: bool = False
     elections_are_secret: bool = False
     candidates_approved: bool = False
     first_round_is_absolute: bool = False

@@ -1,4 +1,4 @@
-"""Define the ``register`` commands, which sign, seal and verify minutes in the minute book."""
+"""Define the ``register`` commands, which finish, correct and verify minutes in the minute book."""
 
 from __future__ import annotations
 
@@ -36,22 +36,22 @@ def add_minute_book_commands(commands: Any) -> None:
     print_parser = add_command(subcommands, "print", print_minute_book, _("print the minute book"))
     print_parser.add_argument("target", metavar="TARGET.pdf")
 
-    sign_parser = add_command(subcommands, "sign", sign_minutes, _("mark minutes as signed and archive their PDF"))
-    approve_parser = add_command(subcommands, "approve", approve_minutes, _("mark signed minutes as approved"))
-    seal_parser = add_command(subcommands, "seal", seal_minutes, _("seal minutes in the minute book permanently"))
-    erratum_parser = add_command(subcommands, "erratum", add_erratum, _("correct signed minutes"))
+    finish_parser = add_command(
+        subcommands, "finish", finish_minutes, _("finish minutes and add them to the minute book")
+    )
+    correct_parser = add_command(subcommands, "correct", correct_minutes, _("start a new version of finished minutes"))
+    approve_parser = add_command(
+        subcommands, "approve", approve_minutes, _("record a later approval, if the statutes ask for one")
+    )
     pack_parser = add_command(
         subcommands, "pack", write_filing_pack, _("create the folder for the prefecture and the bank")
     )
-    for parser in (sign_parser, approve_parser, seal_parser, erratum_parser, pack_parser):
+    for parser in (finish_parser, approve_parser, correct_parser, pack_parser):
         parser.add_argument("reference", metavar="REF")
-    for parser in (sign_parser, approve_parser):
+    for parser in (finish_parser, approve_parser):
         parser.add_argument("--on", default="", metavar=_("DATE"))
-    for parser in (sign_parser, seal_parser):
-        parser.add_argument("--held", action="store_true", help=_("also record that the meeting took place"))
-    sign_parser.add_argument("--place", default="", help=_("town where the minutes are signed"))
+    finish_parser.add_argument("--place", default="", help=_("town where the minutes are written"))
     approve_parser.add_argument("--by", default="", metavar="REF", help=_("meeting that approved the minutes"))
-    erratum_parser.add_argument("text", metavar=_("TEXT"))
     pack_parser.add_argument("folder", metavar=_("FOLDER"))
 
     verify_parser = add_command(
@@ -89,20 +89,31 @@ def print_minute_book(context: CommandContext, arguments: Any) -> None:
     echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
 
 
-def sign_minutes(context: CommandContext, arguments: Any) -> None:
-    """Record that a meeting's minutes were signed, and archive their PDF."""
+def finish_minutes(context: CommandContext, arguments: Any) -> None:
+    """Finish a meeting's minutes, formal or short, and print their number and fingerprint."""
     app = context.app
-    signed_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
+    dated = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
     meeting = app.meetings.detail(app.meetings.find(arguments.reference))
     if meeting.has_short_minutes and meeting.minutes.version is not None:
         app.short_minutes.finish(meeting.id)
-        echo(app.short_minutes.page(meeting.id).versions[-1].citation)
-        return
-    echo(app.minute_book.sign(meeting.id, signed_on, place=arguments.place, is_held=arguments.held).citation)
+        document = app.short_minutes.page(meeting.id).versions[-1]
+    else:
+        document = app.minute_book.finish(meeting.id, dated, place=arguments.place)
+    echo(_("Minutes sealed as no. {number} in the minute book", number=document.number))
+    echo(document.citation)
+
+
+def correct_minutes(context: CommandContext, arguments: Any) -> None:
+    """Make a meeting's finished minutes a draft again."""
+    book = context.app.minute_book
+    meeting_id = context.app.meetings.find(arguments.reference)
+    book.correct(meeting_id)
+    last = book.approval(meeting_id).documents[-1]
+    echo(_("This correction will be version {number}.", number=last.version_number + 1))
 
 
 def approve_minutes(context: CommandContext, arguments: Any) -> None:
-    """Record that a meeting's signed minutes were approved."""
+    """Record that a meeting's finished minutes were approved."""
     app = context.app
     if not (arguments.on or arguments.by):
         raise ApprovalDayMissingError(N_("Give the approval date with --on, or the meeting with --by."))
@@ -110,17 +121,6 @@ def approve_minutes(context: CommandContext, arguments: Any) -> None:
     approving_meeting_id = app.meetings.find(arguments.by) if arguments.by else None
     app.minute_book.approve(app.meetings.find(arguments.reference), approving_meeting_id, approved_on)
     echo(_("Minutes approved"))
-
-
-def seal_minutes(context: CommandContext, arguments: Any) -> None:
-    """Enter a meeting's minutes in the minute book permanently."""
-    row = context.app.minute_book.seal(context.app.meetings.find(arguments.reference), is_held=arguments.held)
-    echo(_("Minutes sealed as no. {number} in the minute book", number=row.number))
-
-
-def add_erratum(context: CommandContext, arguments: Any) -> None:
-    """Add a correction to a meeting's signed minutes."""
-    echo(context.app.minute_book.add_erratum(context.app.meetings.find(arguments.reference), arguments.text).citation)
 
 
 def write_filing_pack(context: CommandContext, arguments: Any) -> None:

@@ -36,7 +36,7 @@ from secretariat.features.meetings.demo.simulation import (
 from secretariat.features.meetings.rows import MeetingRow
 
 _MAX_MEMBERS_FOR_QUORUM = 240  # above this, the assembly is a second call, which needs no quorum
-_BOARD_MEETING_COUNT, _LAST_SEALED_RANK = 4, 2
+_BOARD_MEETING_COUNT = 4
 
 
 def create_older_meetings(demo: DemoContext) -> None:
@@ -166,7 +166,7 @@ def _hold_boards(
     """
     previous_id = assembly_id
     for rank, day in enumerate(days):
-        app.minute_book.sign(
+        app.minute_book.finish(
             previous_id,
             app.meetings.detail(previous_id).held_on + timedelta(days=7),
             place=app.association.detail().city,
@@ -176,8 +176,6 @@ def _hold_boards(
         simulate_board_meeting(meeting, random, board, rank)
         if previous_id == assembly_id:  # board minutes are approved by a vote at the next meeting
             app.minute_book.approve(previous_id, meeting_id)
-        if rank <= _LAST_SEALED_RANK:
-            app.minute_book.seal(previous_id)
         previous_id = meeting_id
         if rank == 1:
             first = app.decisions.decisions(open_only=True)[-1]

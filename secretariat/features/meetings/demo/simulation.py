@@ -274,7 +274,7 @@ def simulate_older_assembly(meeting: LiveMeetingSimulator, random: Random, board
         votes = meeting.vote(resolution_id, meeting.time_at(19, 15 * rank), abstentions=rank, votes=votes)
     app.live_meeting.close_meeting(meeting_id, meeting.time_at(20, 5))
     meeting.write_minutes(chair)
-    _sign_and_approve(meeting)
+    _finish_minutes(meeting)
 
 
 def record_older_board_meeting(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard) -> None:
@@ -289,12 +289,12 @@ def record_older_board_meeting(meeting: LiveMeetingSimulator, random: Random, bo
     meeting.app.live_meeting.close_meeting(meeting_id, meeting.time_at(14, 0))
     text = SHORT_MINUTES.format(subject=QUARTERLY_TOPICS[(meeting.held_on.month - 1) // 3])
     meetings.save_minutes(SaveMinutes(meeting_id=meeting_id, body=text, chaired_by=chair.name, secretary=SECRETARY))
-    _sign_and_approve(meeting)
+    _finish_minutes(meeting)
 
 
-def _sign_and_approve(meeting: LiveMeetingSimulator) -> None:
-    """Sign and approve the minutes without sealing them, because they predate the minute book."""
-    meeting.app.minute_book.sign(
+def _finish_minutes(meeting: LiveMeetingSimulator) -> None:
+    """Finish the minutes and record their approval."""
+    meeting.app.minute_book.finish(
         meeting.meeting_id, meeting.held_on + timedelta(days=7), place=meeting.app.association.detail().city
     )
     meeting.app.minute_book.approve(meeting.meeting_id, on=meeting.held_on + timedelta(days=28))

@@ -23,6 +23,7 @@ _COMMON_RULES: Mapping[str, Any] = {
     "first_round_is_absolute": True,
     "tie_break": "oldest",
     "candidates_up_to_date": True,
+    "minutes_approved": True,
 }
 _COMMITTEE_RULES: Mapping[str, Any] = {**_COMMON_RULES, "notice_days": 8, "max_proxies": 1}
 CUSTOMARY_RULES: Mapping[MeetingKind, Mapping[str, Any]] = {

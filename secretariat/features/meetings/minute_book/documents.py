@@ -18,39 +18,25 @@ from secretariat.features.mail.text.template_engine import Placeholder
 from secretariat.features.meetings.documents import build_meeting_values
 from secretariat.features.meetings.minute_book.rows import PostMeetingTasks, SealRow, SignedDocumentRow
 from secretariat.features.meetings.minute_book.rules import format_fingerprint
-from secretariat.features.meetings.minutes.documents import build_minutes_signatories
 from secretariat.features.meetings.minutes.rules.attendance_text import format_markdown_heading
-from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline, escape_markdown_lines
-from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.rows import MeetingDetail, MinutesDraft
 from secretariat.features.meetings.rules import LOCKED_MINUTES
-from secretariat.features.meetings.text import format_of_meeting
 from secretariat.pdf.letter_content import LetterParagraphs, LetterPart
 from secretariat.pdf.printed_list import PdfColumn, PrintedList
-
-
-def build_erratum_document(
-    draft: MinutesDraft, facts: MeetingFacts, text: str, corrected: SignedDocumentRow
-) -> MinutesContent:
-    """Build the printable correction of signed minutes, with the same two signatories."""
-    meeting = draft.meeting
-    return MinutesContent(
-        letterhead=build_letterhead(draft.association, draft.logo),
-        title=_("Erratum to the minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
-        subtitle=f"{format_date(meeting.held_on)} · {meeting.reference}",
-        facts=((_("Corrected document"), corrected.citation),),
-        body="\n\n".join(escape_markdown_lines(text)),
-        signatories=build_minutes_signatories(facts),
-    )
 
 
 def build_extract_source_notes(draft: MinutesDraft, documents: Sequence[SignedDocumentRow]) -> tuple[str, ...]:
     """Return the lines by which an extract cites its source minutes and their errata."""
     if draft.meeting.minutes_state not in LOCKED_MINUTES:
-        return (_("This extract comes from minutes that are not signed yet."),)
-    marks = tuple(document.citation for document in documents)
-    return (*marks, _("These minutes were corrected. See also their errata.")) if len(documents) > 1 else marks
+        return (_("This extract comes from minutes that are not finished yet."),)
+    names = [document.name for document in documents]
+    if documents and documents[0].version_number > 1:
+        names[0] = _("{title} (version {number})", title=names[0], number=documents[0].version_number)
+    if len(documents) > 1:
+        names.append(_("These minutes were corrected. See also their errata."))
+    return tuple(names)
 
 
 def build_minute_book_listing(

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import DeclarationDeadline
 from secretariat.features.meetings.minute_book.rules import (
     BrokenLink,
     SealKind,
     format_fingerprint_citation,
-    next_minutes_state,
 )
 from secretariat.features.meetings.rules import MeetingState, MinutesState
 
@@ -52,11 +53,29 @@ class SignedDocumentRow:
     fingerprint: str
     pdf_digest: str
     number: int | None
+    version_number: int = 1  # of an erratum: that of the minutes that it corrects
 
     @property
     def citation(self) -> str:
         """Return the line, with name and fingerprint, by which other documents cite this one."""
         return format_fingerprint_citation(self.name, self.fingerprint)
+
+
+def select_versions(documents: Sequence[SignedDocumentRow]) -> list[SignedDocumentRow]:
+    """Return the versions of minutes, without the errata."""
+    return [document for document in documents if document.kind is not SealKind.ERRATUM]
+
+
+def format_version_line(earlier: Sequence[SignedDocumentRow], dated: date) -> str:
+    """Format the line under the title of corrected minutes; empty for a first version."""
+    if not earlier:
+        return ""
+    return _(
+        "Version {number} of {date}, replacing the version of {earlier}",
+        number=len(earlier) + 1,
+        date=format_date(dated),
+        earlier=format_date(earlier[-1].signed_on),
+    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -73,21 +92,14 @@ class ApprovingMeeting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ApprovalRow:
-    """Hold the status of a meeting's minutes with its dates; ``documents`` starts with the minutes."""
+    """Hold the status of a meeting's minutes with its dates; ``documents`` holds all versions and errata."""
 
     meeting_id: int
     state: MinutesState
     asks_approval: bool
-    signed_on: date | None
     approved_on: date | None
     approving: ApprovingMeeting | None
     documents: tuple[SignedDocumentRow, ...]
-    seals: tuple[SealRow, ...]
-
-    @property
-    def next_step(self) -> MinutesState | None:
-        """Return the next state of the minutes, or None once they are sealed."""
-        return next_minutes_state(self.state, asks_approval=self.asks_approval)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -99,7 +111,6 @@ class PostMeetingTasks:
     outdated, or one empty string if the resolutions name none.
     """
 
-    signers: tuple[tuple[str, str], ...]  # name and role
     incoming_count: int
     has_other_officers: bool
     amending: tuple[int, ...]
@@ -139,6 +150,7 @@ class MinuteBookVerification:
     count: int
     broken: BrokenLink | None
     evidence_checks: tuple[EvidenceCheck, ...]
+    in_correction: tuple[str, ...] = ()  # references of the meetings whose records were not compared
 
     @property
     def faults(self) -> tuple[str, ...]:
@@ -156,11 +168,17 @@ class MinuteBookVerification:
         """Return the first fault, or a sentence stating that the file is internally consistent."""
         if self.faults:
             return self.faults[0]
-        return ngettext(
-            "No problem found in the minute book: {count} signed document verified.",
-            "No problem found in the minute book: {count} signed documents verified.",
+        verdict = ngettext(
+            "No problem found in the minute book: {count} document verified.",
+            "No problem found in the minute book: {count} documents verified.",
             self.count,
         )
+        if self.in_correction:
+            verdict += " " + _(
+                "A correction is under way for {references}, so only the archived versions were verified.",
+                references=format_list(self.in_correction),
+            )
+        return verdict
 
     @property
     def advice(self) -> str:
@@ -173,8 +191,8 @@ class MinuteBookVerification:
                 "this file is an old backup: keep the document, this file and its backups unchanged."
             )
         if self.has_external_evidence:
-            return _("Minutes signed before this document are unchanged. This comparison does not check later ones.")
+            return _("Minutes finished before this document are unchanged. This comparison does not check later ones.")
         return _(
-            "This check cannot detect a file that was forged entirely. To be sure, compare with signed minutes, a "
-            "convocation, an extract or an e-mail kept by a member."
+            "This check cannot detect a file that was forged entirely. To be sure, compare with minutes kept by a "
+            "member."
         )

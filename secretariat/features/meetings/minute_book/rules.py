@@ -14,28 +14,22 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import normalize
-from secretariat.features.meetings.rules import MinutesState, Reason
+from secretariat.features.meetings.rules import Reason
 
 CONTENT_FORMAT = 2
 """Version of the hashed content. In format 1, approval preceded signing and the seal held the facts."""
 
+APPROVAL_COLUMNS = ("approved_on", "approved_in_id")
+"""Columns of the minutes that may be filled in after they are finished."""
+
 
 class SealKind(TextChoices):
     MINUTES = "minutes", N_("Minutes")
-    ERRATUM = "erratum", N_("Erratum")
+    ERRATUM = "erratum", N_("Erratum")  # written only by earlier program versions
     SHORT = "short", N_("Meeting notes")
 
 
 KIND_LABELS = get_choice_labels(SealKind)
-
-
-def next_minutes_state(current: MinutesState, *, asks_approval: bool) -> MinutesState | None:
-    """Return the next state: signed, approved if required, sealed, then None (decision 050)."""
-    if current is MinutesState.SIGNED:
-        return MinutesState.APPROVED if asks_approval else MinutesState.SEALED
-    if current is MinutesState.APPROVED:
-        return MinutesState.SEALED
-    return None if current is MinutesState.SEALED else MinutesState.SIGNED
 
 
 def to_canonical_json(content: Mapping[str, Any]) -> str:
@@ -137,7 +131,7 @@ def _find_broken_quote(links: Sequence[ChainLink]) -> BrokenLink | None:
 
 
 def _find_unsigned_or_duplicate(seals: Sequence[ChainLink], signed: Sequence[ChainLink]) -> BrokenLink | None:
-    """Find a non-legacy seal without a signed document, or a meeting with two sets of minutes."""
+    """Find a non-legacy seal without a signed document, or a meeting with two first versions."""
 
     def document_key(link: ChainLink) -> tuple[int, SealKind, str]:
         return link.stated["meeting_id"], link.kind, link.pdf_digest
@@ -149,8 +143,11 @@ def _find_unsigned_or_duplicate(seals: Sequence[ChainLink], signed: Sequence[Cha
         if not is_legacy and document_key(link) not in signed_keys:
             message = N_("{paper}: the archived PDF is not the one that was signed.")
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
+    corrections = {document_key(link) for link in signed if json.loads(link.content).get("version", 1) > 1}
     minutes: dict[int, str] = {}
     for link in (*seals, *signed):
+        if document_key(link) in corrections:
+            continue
         meeting_id, kind, pdf = document_key(link)
         original = pdf if kind is SealKind.MINUTES else kind.value  # short minutes may have several versions
         if kind is not SealKind.ERRATUM and minutes.setdefault(meeting_id, original) != original:
@@ -179,10 +176,18 @@ def _find_flaw(link: ChainLink, previous: str, previous_pdf: str) -> str | None:
         return None
     if not link.is_marked:
         return N_("{paper}: the meeting is no longer marked as signed or sealed.")
-    stored, current = content["facts"], json.loads(to_canonical_json(link.facts))
-    if "body" in stored["minutes"] and not _matches_sealed(stored["minutes"], current["minutes"]):
+    stored = content.get("facts")
+    if stored is None:  # A seal leaves the facts to the document that it quotes.
+        return None
+    if "body" in stored["minutes"] and not matches_sealed_facts({"minutes": stored["minutes"]}, link.facts):
         return N_("{paper}: the text of the minutes was changed.")
-    return None if _matches_sealed(stored, current) else N_("{paper}: the meeting’s records were changed.")
+    return None if matches_sealed_facts(stored, link.facts) else N_("{paper}: the meeting’s records were changed.")
+
+
+def matches_sealed_facts(sealed: Mapping[str, Any], snapshot: Mapping[str, Any]) -> bool:
+    """Return whether a meeting's snapshot still holds the sealed facts. An approval may have been added since."""
+    minutes = {name: value for name, value in sealed["minutes"].items() if value or name not in APPROVAL_COLUMNS}
+    return _matches_sealed({**sealed, "minutes": minutes}, json.loads(to_canonical_json(snapshot)))
 
 
 def _matches_sealed(sealed: Any, current: Any) -> bool:
@@ -229,20 +234,21 @@ class NoFingerprintError(UserError):
 class FingerprintEvidence:
     """Hold a fingerprint, or its first digits, found outside the association file.
 
-    ``page`` is the page text if this is the document's own fingerprint. ``pdf_digest`` and the label ``about`` come
-    from the workstation's log.
+    If this is the document's own fingerprint, ``page`` is the text of its page, which follows ``earlier_pages``.
+    ``pdf_digest`` and the label ``about`` come from the workstation's log.
     """
 
     fingerprint: str
     page: str = ""
+    earlier_pages: tuple[str, ...] = ()
     pdf_digest: str = ""
     about: str = ""
 
 
 def format_signed_name(kind: SealKind, reference: str, signed_on: date) -> str:
-    """Name signed minutes or an erratum, e.g. « Procès-verbal 2027-AGO-01, signé le 24/06/2027 »."""
+    """Name finished minutes or an erratum, e.g. « Procès-verbal 2027-AGO-01, terminé le 24/06/2027 »."""
     if kind is SealKind.MINUTES:
-        return _("Minutes {reference}, signed on {date}", reference=reference, date=format_short_date(signed_on))
+        return _("Minutes {reference}, finished on {date}", reference=reference, date=format_short_date(signed_on))
     if kind is SealKind.SHORT:
         return _("Notes {reference}, finished on {date}", reference=reference, date=format_short_date(signed_on))
     return _("Erratum to {reference}, signed on {date}", reference=reference, date=format_short_date(signed_on))
@@ -254,7 +260,7 @@ def format_sealed_name(number: int) -> str:
 
 
 def format_fingerprint_footer(name: str, fingerprint: str) -> str:
-    """Format the footer printed on each page of a signed document."""
+    """Format the footer printed on the last page of finished minutes."""
     return f"{name} · SHA-256 {fingerprint}"
 
 
@@ -284,8 +290,16 @@ def parse_typed_fingerprint(text: str) -> FingerprintEvidence:
     return FingerprintEvidence(fingerprint=digits)
 
 
-def equal_ignoring_whitespace(first: str, second: str) -> bool:
-    return "".join(first.split()) == "".join(second.split())
+def matches_archived_pages(evidence: FingerprintEvidence, archived: Sequence[str]) -> bool:
+    """Return whether the pages that a fingerprint closes read like the archived ones.
+
+    Earlier program versions printed it on every page, so that each page stands alone.
+    """
+    expected = ["".join(page.split()) for page in archived]
+    found = ["".join(page.split()) for page in (*evidence.earlier_pages, evidence.page)]
+    if all(evidence.fingerprint in page for page in expected):
+        return found[-1] in expected
+    return found[-len(expected) :] == expected
 
 
 def _strip_separators(text: str) -> str:

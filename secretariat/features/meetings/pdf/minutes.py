@@ -57,7 +57,7 @@ class MinutesContent:
         body: Markdown text.
         state: Line under the title, such as « Projet soumis à approbation ».
         facts: (label, text) pairs: date, place, chair, secretary, quorum…
-        mark: Line in each footer, such as a seal's number and fingerprint.
+        mark: Line in the last footer of a PDF (its fingerprint), or in each footer of a Word document.
         votes: Statement of votes, embedded in the PDF.
     """
 
@@ -101,10 +101,12 @@ def write_minutes(
         ending = build_signature_strips(pdf, minutes.signatories, signing_height=22.0)
         body, annexes = map(lay_out_markdown, split_annexes(minutes.body))
         if ending and body:
-            body[-1] = _keep_with_signatures(body[-1])
+            body = _keep_with_signatures(body)
             ending = [*(strip._replace(keeps_with_next=True) for strip in ending[:-1]), ending[-1]]
         blocks = [Block(tuple(start)), *body, Block(tuple(ending)), *annexes, *([Block(tuple(names))] if names else ())]
-        return write_block_pages(pdf, minutes.letterhead, minutes.title, blocks, progress=progress, mark=minutes.mark)
+        return write_block_pages(
+            pdf, minutes.letterhead, minutes.title, blocks, progress=progress, last_mark=minutes.mark
+        )
 
 
 def write_minutes_docx(target: Target, minutes: MinutesContent) -> None:
@@ -133,13 +135,18 @@ def write_minutes_docx(target: Target, minutes: MinutesContent) -> None:
     write_docx(target, document)
 
 
-def _keep_with_signatures(block: Block) -> Block:
-    """Keep the block's last lines with the signatures, so that nobody signs a page without text."""
-    strips = block.strips
-    cut = next((index for index in range(len(strips) - 1, 0, -1) if strips[index - 1].is_gap), 0)
-    cut = max(cut, len(strips) - _KEPT_LINES)
-    kept = (strip._replace(keeps_with_next=True) for strip in strips[cut:])
-    return replace(block, strips=(*strips[:cut], *kept))
+def _keep_with_signatures(blocks: Sequence[Block]) -> list[Block]:
+    """Keep the last lines with the signatures, across paragraphs, so that nobody signs a page with only a date."""
+    kept: list[Block] = []
+    remaining = _KEPT_LINES
+    for block in reversed(blocks):
+        strips = list(block.strips)
+        for index in reversed(range(len(strips))):
+            if remaining and not strips[index].is_gap:
+                strips[index] = strips[index]._replace(keeps_with_next=True)
+                remaining -= 1
+        kept.insert(0, replace(block, strips=tuple(strips)))
+    return kept
 
 
 def _lay_out_facts(facts: Sequence[tuple[str, str]]) -> list[Strip]:

@@ -48,6 +48,7 @@ class MeetingState(TextChoices):
 class MinutesState(TextChoices):
     NONE = "none", N_("none")
     DRAFT = "draft", N_("draft")
+    # Only earlier program versions set the next two: such minutes are locked, but not yet in the minute book.
     SIGNED = "signed", N_("signed")
     APPROVED = "approved", N_("approved")
     SEALED = "sealed", N_("sealed")

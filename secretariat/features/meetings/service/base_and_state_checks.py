@@ -10,32 +10,18 @@ from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
-from secretariat.features.meetings.rules import ENDED_MEETING_STATES, LOCKED_MINUTES, MinutesState
+from secretariat.features.meetings.rules import ENDED_MEETING_STATES, LOCKED_MINUTES
 
 
 class MinutesLockedError(UserError):
-    """The minutes are signed and can be corrected only by an erratum."""
-
-
-class MeetingSealedError(MinutesLockedError):
-    """The minutes are sealed, so the meeting can no longer change."""
+    """The minutes are finished, and change only through a correction."""
 
 
 def check_minutes_not_signed(meeting: Meeting) -> None:
-    """Raise ``MinutesLockedError`` if the minutes of a meeting are signed, approved or sealed."""
-    check_minutes_not_sealed(meeting)
+    """Raise ``MinutesLockedError`` if the minutes of a meeting are finished."""
     if meeting.minutes_state in LOCKED_MINUTES:
         raise MinutesLockedError(
-            N_("The minutes of “{title}” are signed. To correct them, add an erratum."),
-            title=meeting.title,
-        )
-
-
-def check_minutes_not_sealed(meeting: Meeting) -> None:
-    """Raise ``MeetingSealedError`` if the minutes of a meeting are in the minute book."""
-    if meeting.minutes_state is MinutesState.SEALED:
-        raise MeetingSealedError(
-            N_("The minutes of “{title}” are sealed, so the meeting can no longer be changed. Add an erratum instead."),
+            N_("The minutes of “{title}” are finished. To change them, choose “Correct”."),
             title=meeting.title,
         )
 

@@ -12,6 +12,7 @@ from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.meetings.minute_book.rows import format_version_line
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.rules import AttendanceStatus
@@ -39,14 +40,7 @@ def build_short_minutes_document(
         parts += ["## " + _("Election of officers"), *map(escape_markdown_inline, page.elections)]
     state, signers = _("Draft for review"), []
     if signed_on is not None:
-        state = ""
-        if earlier:
-            state = _(
-                "Version {number} of {date}, replacing the version of {earlier}",
-                number=len(earlier) + 1,
-                date=format_date(signed_on),
-                earlier=format_date(earlier[-1].signed_on),
-            )
+        state = format_version_line(earlier, signed_on)
         day = format_date(signed_on)
         parts.append(
             _("Written in {city}, on {date}.", city=escape_markdown_inline(association.city), date=day)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from dataclasses import replace
 from datetime import date, time
 
@@ -23,10 +22,11 @@ from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minute_book.documents import MinutesLetters
 from secretariat.features.meetings.minute_book.queries import load_signed_records, record_latest_fingerprint
+from secretariat.features.meetings.minute_book.queries.last_version import load_last_content
 from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import load_minutes_recipients
 from secretariat.features.meetings.minute_book.rules import SealKind
-from secretariat.features.meetings.minute_book.service import append_signed_document, seal_document
 from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesOutputActions
+from secretariat.features.meetings.minute_book.versions import add_version
 from secretariat.features.meetings.minutes.service.save_text_and_annexes import get_or_create_minutes
 from secretariat.features.meetings.models import Attendance, Meeting, RollLine
 from secretariat.features.meetings.offices.mandate_sync import delete_office_elections
@@ -110,7 +110,7 @@ class ShortMinutesService(MinutesOutputActions):
             return SavedShortMinutes(queries.load_page(unit.session, meeting), has_conflict)
 
     def finish(self, meeting_id: int) -> None:
-        """Sign the minutes today and add them to the minute book, as a new version if they were corrected."""
+        """Lock the minutes and add them to the minute book, as a new version if they were corrected."""
         with self._store.write("") as unit:
             session, meeting, today = unit.session, _lock_short_meeting(unit, meeting_id), self._today(unit)
             unit.label(N_("Notes of “{title}” added to the minute book"), title=meeting.title)
@@ -125,7 +125,7 @@ class ShortMinutesService(MinutesOutputActions):
             _store_content(unit, meeting, page.content, page.content)
             facts = queries.build_signed_facts(session, meeting)
             meeting.minutes_state = MinutesState.SEALED
-            if page.versions and facts == json.loads(load_signed_records(session, meeting_id)[-1].content)["facts"]:
+            if page.versions and facts == load_last_content(session, meeting_id)["facts"]:
                 return
             get_or_create_minutes(unit, meeting).signed_on = today
             meeting.statutes = meeting_queries.load_meeting_statutes(session, meeting).to_json()
@@ -133,8 +133,7 @@ class ShortMinutesService(MinutesOutputActions):
             party_ids = [row.party_id for row in meeting_queries.load_attendance_records(session, meeting_id)]
             values = {"facts": facts, "party_ids": party_ids}
             document = queries.load_short_minutes_document(session, page, today)
-            signed = append_signed_document(unit, meeting, SealKind.SHORT, today, values, document)
-            seal_document(unit, meeting, signed, today)
+            add_version(unit, meeting, SealKind.SHORT, values, document, dated=today, today=today)
         record_latest_fingerprint(self._store)
 
     def discard(self, meeting_id: int) -> None:
@@ -165,7 +164,7 @@ class ShortMinutesService(MinutesOutputActions):
         with self._store.write("") as unit:
             meeting = lock_meeting(unit, meeting_id)
             unit.label(N_("Type of minutes of “{title}” changed"), title=meeting.title)
-            if load_signed_records(unit.session, meeting_id):
+            if load_last_content(unit.session, meeting_id):
                 raise ShortMinutesError(N_("These notes are already finished."))
             unit.get(Committee, meeting.body_id).has_formal_minutes = is_formal
             if not is_formal and not meeting_queries.has_short_minutes(unit.session, meeting):
@@ -295,7 +294,7 @@ def _replace_roll(unit: WriteUnit, meeting: Meeting, content: ShortMinutes, toda
 
 
 def _load_last_version(unit: ReadUnit, meeting: Meeting, body: MinutesBody) -> ShortMinutes:
-    signed = json.loads(load_signed_records(unit.session, meeting.id)[-1].content)
+    signed = load_last_content(unit.session, meeting.id)
     facts = signed["facts"]
     return ShortMinutes(
         body=body,

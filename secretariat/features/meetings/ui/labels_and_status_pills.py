@@ -83,7 +83,8 @@ def build_list_pill(row: MeetingRow, today: date) -> PillSpec | None:
     short = {
         MinutesState.NONE: _("Write minutes"),
         MinutesState.DRAFT: _("Finish minutes"),
-        MinutesState.APPROVED: _("File minutes"),
+        MinutesState.SIGNED: _("Finish minutes"),
+        MinutesState.APPROVED: _("Finish minutes"),
     }.get(row.minutes_state)
     return PillSpec(text=short, tone="warn") if short else None
 

@@ -132,9 +132,7 @@ class MinuteBookView(MeetingSubview):
             search=lambda row: search_key(str(row.number), row.title, row.reference, row.printed, row.fingerprint),
         )
         self.table = RowTableView(self.model, row_height=46, name=_("Register of minutes"))
-        empty_state = EmptyState(
-            "lock", _("The minute book is empty"), _("Finished notes and sealed minutes appear here.")
-        )
+        empty_state = EmptyState("lock", _("The minute book is empty"), _("Finished notes and minutes appear here."))
         self._stack = make_stack(self.table, make_centred_panel(empty_state))
         card = wrap_in_card(self._stack)
         self.open_button = button(_("Open the archived PDF"), icon="file", on=self.open_pdf)
@@ -170,7 +168,7 @@ class MinuteBookView(MeetingSubview):
 
     def compare_with_document(self) -> None:
         """Ask for a document that was sent out earlier, and verify the minute book against it."""
-        kinds = ((_("Minutes, convocation, extract or e-mail"), "*.pdf *.eml *.tsr"),)
+        kinds = ((_("Minutes or e-mail"), "*.pdf *.eml *.tsr"),)
         if (path := self._context.ask_open(self, _("Compare with a document"), kinds)) is not None:
             self.verify(path)
 

@@ -16,7 +16,7 @@ from secretariat.core.roles import Permission
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.meetings.minute_book.rows import FilingPack
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.ui.minutes.signing import build_icon_row
+from secretariat.features.meetings.ui.minutes.finishing import build_icon_row
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import attach_statutes
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.ui.actions import act

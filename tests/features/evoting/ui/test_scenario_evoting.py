@@ -184,7 +184,7 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     office.fill(amendment.form, text="Le salon reçoit 12 000 €.", amended_by="Renard")
     hands.press("Tab")
     office.click(amendment.submit_button)
-    office.sign(optional="Profession, domicile et nationalité des élus")
+    office.finish(optional="Profession, domicile et nationalité des élus")
 
     held = office.meeting
     office.advance_to(9, 0, date(2028, 5, 10))
@@ -192,5 +192,5 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     office.advance_to(9, 0, date(2028, 6, 9))
     office.meeting = held
     office.note_approval()
-    assert find_missing_facts(office.seal(), *MINUTES) == []
+    assert find_missing_facts(office.read_archive(), *MINUTES) == []
     assert office.app.minute_book.approval(held).approved_on == date(2028, 6, 8)

@@ -1,4 +1,4 @@
-"""The four states of minutes on screen, and what is done once they are signed (pictures 31 and 31b)."""
+"""Finishing and correcting minutes on screen, and what follows them."""
 
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
@@ -16,13 +16,12 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.routes import Route, StatutesRoute
 from secretariat.features.committees.commands import EndMandate
 from secretariat.features.meetings.commands import SaveMinutes
-from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.routes import SendMinutesRoute
-from secretariat.features.meetings.rules import MeetingState, MinutesState
+from secretariat.features.meetings.rules import MinutesState
 from secretariat.features.meetings.ui import print_dialogs
+from secretariat.features.meetings.ui.minutes.finishing import ApproveDialog, FinishDialog
+from secretariat.features.meetings.ui.minutes.follow_up_panel import FinishedMinutesPanel
 from secretariat.features.meetings.ui.minutes.header import MinutesHeader
-from secretariat.features.meetings.ui.minutes.signatories_followup_panel import SignedMinutesPanel
-from secretariat.features.meetings.ui.minutes.signing import ApproveDialog, ErratumDialog, SignDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog, PrefecturePackDialog
 from secretariat.ui.context import UiContext
@@ -49,7 +48,7 @@ from tests.helpers.ui.page_setup import meetings_page
 from tests.helpers.ui.signing_steps import dialog, header_of, panel_of, visible_text
 
 
-def shown(page: MeetingsPage, settle: Settle, meeting: int) -> tuple[MinutesHeader, SignedMinutesPanel]:
+def shown(page: MeetingsPage, settle: Settle, meeting: int) -> tuple[MinutesHeader, FinishedMinutesPanel]:
     page.resize(1366, 720)
     page.show_new(meeting)
     settle()
@@ -58,17 +57,12 @@ def shown(page: MeetingsPage, settle: Settle, meeting: int) -> tuple[MinutesHead
     return header_of(page), panel_of(page)
 
 
-def steps(header: MinutesHeader) -> list[str]:
-    return header.rail.accessibleDescription().replace("\u00a0", " ").split("; ")
-
-
-def test_minutes_are_signed_then_approved_then_sealed(
+def test_minutes_are_finished_then_approved_if_the_statutes_ask(
     page: MeetingsPage,
     app: Application,
     meeting: int,
     clock: FixedClock,
     settle: Settle,
-    asked: list[tuple[str, str]],
     notice_texts: list[str],
     qtbot: QtBot,
 ) -> None:
@@ -77,12 +71,11 @@ def test_minutes_are_signed_then_approved_then_sealed(
     september, october = board(app, date(2027, 9, 14)), board(app, date(2027, 10, 12))
     clock.instant = at(18, 0).replace(month=9, day=22)
     header, panel = shown(page, settle, meeting)
-    assert [step.partition(",")[0] for step in steps(header)] == ["Brouillon", "Signer", "Approuver", "Ajouter"]
-    assert (header.sign.isVisible(), header.seal.isVisible(), panel.isVisible()) == (True, False, False)
-    header.sign.click()
+    assert (header.finish.isVisible(), header.correct.isVisible(), panel.isVisible()) == (True, False, False)
+    header.finish.click()
     settle()
-    sign = dialog(SignDialog)
-    assert ("Alix Renard" in visible_text(sign), sign.submit_button.text()) == (True, "Signer")
+    sign = dialog(FinishDialog)
+    assert sign.submit_button.text() == "Terminer"
     assert_accessible(sign)
     assert_no_cut_text(sign)
     sign.on.setText("quand ?")
@@ -93,13 +86,11 @@ def test_minutes_are_signed_then_approved_then_sealed(
     sign.submit()
     settle()
     assert len(app.minute_book.approval(meeting).documents) == 1
-    assert steps(header)[1:3] == ["Signé, faite, le 24 juin", "Approuver, étape en cours, le 14 sept."]
-    assert (header.sign.isVisible(), header.seal.isVisible(), header.pdf.text()) == (False, False, "PDF signé")
+    assert (header.finish.isVisible(), header.correct.isVisible()) == (False, True)
     assert "l’approbation sera proposée à l’ordre du jour de la réunion du 14 sept." in visible_text(panel)
     assert_accessible(page.minutes)
     assert_no_cut_text(page.minutes, allow_elided=True)
-    header.rail.setFocus()
-    QTest.keyClick(header.rail, Qt.Key.Key_Return)
+    panel.buttons["approve"].click()
     settle()
     approve = dialog(ApproveDialog)
     assert [approve.meeting.itemData(at) for at in range(approve.meeting.count())] == [september, october, None]
@@ -107,17 +98,8 @@ def test_minutes_are_signed_then_approved_then_sealed(
     approve.submit()
     settle()
     assert "Approuvé par la réunion du 14 sept." in visible_text(panel)
-    app.undo()
-    settle()
-    assert not header.seal.isVisible()
-    app.redo()
-    settle()
-    header.seal.click()
-    settle()
-    ((title, text),) = asked
-    assert (app.meetings.detail(meeting).title in title, "rectificatif" in text) == (True, True)
     assert "Procès-verbal ajouté au registre sous le n° 1" in notice_texts
-    assert (steps(header)[-1], "N° 1 du registre" in visible_text(panel)) == ("Au registre, faite, n° 1", True)
+    assert "N° 1 du registre" in visible_text(panel)
     header.pdf.click()
     settle()
     preview = dialog(PrintPreview)
@@ -130,10 +112,9 @@ def test_statutes_without_approval_show_no_such_step(
 ) -> None:
     set_rule(app, "minutes_approved", False)
     save_complete_minutes(app, meeting)
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
     header, panel = shown(page, settle, meeting)
-    assert [step.partition(",")[0] for step in steps(header)] == ["Brouillon", "Signé", "Ajouter"]
-    assert (header.seal.isVisible(), "Approbation" in visible_text(panel)) == (True, False)
+    assert (header.correct.isVisible(), "Approbation" in visible_text(panel)) == (True, False)
 
 
 def test_without_what_all_minutes_state_nothing_is_offered_but_to_complete_it(
@@ -142,34 +123,18 @@ def test_without_what_all_minutes_state_nothing_is_offered_but_to_complete_it(
     meeting = board(app, date(2027, 5, 11))  # nobody is recorded as having chaired it
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
     header, _panel = shown(page, settle, meeting)
-    header.sign.click()
+    header.finish.click()
     settle()
-    sign = dialog(SignDialog)
+    sign = dialog(FinishDialog)
     assert not sign.submit_button.isVisible()
     assert_no_cut_text(sign)
     with qtbot.waitSignal(header.missing_requested):
         QTest.keyClick(sign.complete, Qt.Key.Key_Return)
     assert app.meetings.detail(meeting).minutes_state is MinutesState.DRAFT
-
-
-def test_whether_the_meeting_took_place_is_asked_on_the_spot(
-    page: MeetingsPage, app: Application, settle: Settle
-) -> None:
-    """MEETINGS-12."""
-    past = board(app, date(2027, 5, 11))
-    save_complete_minutes(app, past, "Texte")
-    header, _panel = shown(page, settle, past)
-    header.sign.click()
-    settle()
-    sign = dialog(SignDialog)
-    assert "Cette réunion a-t-elle bien eu lieu" in visible_text(sign)
-    sign.submit()
-    assert sign.form.fields["is_held"].state == "error"
-    sign.held.click()
-    sign.submit()
-    settle()
-    detail = app.meetings.detail(past)
-    assert (detail.state, detail.minutes_state) == (MeetingState.CLOSED, MinutesState.SIGNED)
+    current = page.minutes.guide._current
+    assert not page.minutes.guide.missing[0].is_required
+    assert current is not None
+    assert current.is_required
 
 
 def test_a_changed_article_leads_to_its_rule_and_the_new_statutes_join_the_pack(
@@ -177,7 +142,7 @@ def test_a_changed_article_leads_to_its_rule_and_the_new_statutes_join_the_pack(
 ) -> None:
     gone: list[Route] = []
     context.go_to = gone.append
-    app.minute_book.sign(assembly := held(app, clock))
+    app.minute_book.finish(assembly := held(app, clock))
     app.minute_book.print_minutes(assembly, statutes := tmp_path / "statuts.pdf")
     context.ask_open = lambda *_args: statutes
     for widget in meetings_page(context, settle):
@@ -205,7 +170,7 @@ def test_signed_minutes_lead_to_all_that_follows_them(
     ending_mandate = app.committees.mandates(app.meetings.detail(meeting).body_id)[-1]
     app.committees.end_mandate(EndMandate(mandate_id=ending_mandate.id, ended_on=date(2027, 6, 17)))
     save_complete_minutes(app, meeting)
-    app.minute_book.sign(meeting)
+    app.minute_book.finish(meeting)
     _header, panel = shown(page, settle, meeting)
     assert "Déclarer le changement de dirigeants à la préfecture, avant le 17 septembre" in visible_text(panel)
     panel.buttons["pack"].click()
@@ -225,18 +190,27 @@ def test_signed_minutes_lead_to_all_that_follows_them(
     panel.buttons["extract"].click()
     settle()
     dialog(ExtractDialog).reject()
-    panel.erratum.click()
-    erratum = dialog(ErratumDialog)
-    assert_accessible(erratum)
-    assert_no_cut_text(erratum)
-    erratum.submit()
-    assert erratum.form.fields["text"].state == "error"
-    erratum.text.setPlainText("À la deuxième résolution, lire « 15 voix ».")
-    erratum.submit()
+
+
+def test_a_correction_is_discarded_or_becomes_the_next_version(
+    page: MeetingsPage, app: Application, meeting: int, settle: Settle, asked: list[tuple[str, str]]
+) -> None:
+    app.minute_book.finish(meeting)
+    header, panel = shown(page, settle, meeting)
+    for button, is_locked in ((header.correct, False), (header.discard, True), (header.correct, False)):
+        assert button.isVisible()
+        button.click()
+        settle()
+        assert page.minutes.text.isReadOnly() is is_locked
+    assert len(asked) == 1
+    assert not page.minutes.detached_strip.isVisible()
+    page.grab().save("/tmp/fin/s1.png")
+    header.finish.click()
     settle()
-    dialog(PrintPreview).close()
-    assert [document.kind for document in app.minute_book.approval(meeting).documents] == [
-        SealKind.MINUTES,
-        SealKind.ERRATUM,
-    ]
-    assert panel.buttons["erratum 1"].text() == "Rectificatif du 17 juin 2027"
+    dialog(FinishDialog).grab().save("/tmp/fin/s2.png")
+    dialog(FinishDialog).submit()
+    settle()
+    page.grab().save("/tmp/fin/s3.png")
+    assert panel.buttons["document 1"].text() == "Version 2 du 17 juin 2027"
+    assert app.meetings.minutes(meeting).body.count("Fait ") == 1
+    assert app.minute_book.verify() is None

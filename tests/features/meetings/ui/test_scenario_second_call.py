@@ -133,7 +133,7 @@ def test_an_assembly_without_its_quorum_meets_again_with_a_reduced_one(
     assert find_missing_facts(office.convene(), *SECOND_CALL) == []
     office.meeting = first
     office.go(MeetingStep.MINUTES)
-    office.sign()
+    office.finish()
 
     # A third of 25 is 8.33: it takes 9. The pouvoirs hold: five and three make 8, the sixth makes 9.
     office.meeting = second
@@ -156,14 +156,14 @@ def test_an_assembly_without_its_quorum_meets_again_with_a_reduced_one(
     office.vote("c4 a1 pr")
     office.advance_to(19, 30)
     hands.press("F9")
-    office.sign()
+    office.finish()
 
     office.advance_to(9, 0, date(2027, 6, 1))
     office.make_meeting(is_usual=True, held_on="24/06/2027")
     office.advance_to(9, 0, date(2027, 6, 25))
     office.meeting = first
-    assert find_missing_facts(office.seal(), *FAILURE) == []  # nothing was decided, so nothing is to approve
+    assert find_missing_facts(office.read_archive(), *FAILURE) == []  # nothing was decided, so nothing is to approve
     office.meeting = second
     office.note_approval()
-    assert find_missing_facts(office.seal(), *MINUTES) == []
+    assert find_missing_facts(office.read_archive(), *MINUTES) == []
     assert office.app.minute_book.approval(second).approved_on == date(2027, 6, 24)

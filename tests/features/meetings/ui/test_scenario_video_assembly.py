@@ -123,7 +123,7 @@ def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands
     hands.press("F9")
     write_below(office.page.minutes, hands, "1. Rapport moral", "Trois cours sont en ligne.")
     office.advance_to(9, 0, date(2027, 3, 23))
-    office.sign(optional="Profession, domicile et nationalité des élus")
+    office.finish(optional="Profession, domicile et nationalité des élus")
 
     # A year later the usual agenda begins with these minutes, and its vote approves them.
     first = office.meeting
@@ -137,6 +137,6 @@ def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands
     office.vote("pr")
     hands.press("F9")
     office.meeting = first
-    assert find_missing_facts(office.seal(), *MINUTES) == []
+    assert find_missing_facts(office.read_archive(), *MINUTES) == []
     approval = office.app.minute_book.approval(first)
     assert (approval.signed_on, approval.approved_on) == (date(2027, 3, 23), date(2028, 3, 18))

@@ -18,8 +18,8 @@ from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.routes import NewMeetingRoute
 from secretariat.features.meetings.ui.labels_and_status_pills import build_meeting_steps, format_short_title
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
+from secretariat.features.meetings.ui.minutes.finishing import FinishDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.ui.minutes.signing import SignDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.shell.main_window import MainWindow
@@ -139,9 +139,9 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     submit_fact_dialog(wait, title="Concert de printemps")
     add_here(view, list(view.text.page.entries)[-1], "Décision")
     submit_fact_dialog(wait, text="Demander le devis du piano", responsible="Bruno Denis")
-    view.workflow.advance_to(view.minutes_state.SIGNED)
+    view.workflow.finish()
     wait()
-    signing = dialog(SignDialog)
+    signing = dialog(FinishDialog)
     signing.held.setChecked(True)
     signing.submit_button.click()
     wait()

@@ -43,7 +43,7 @@ from tests.helpers.services.assembly_sample import AssemblySample, create_assemb
 from tests.helpers.services.meetings_sample import list_convocations
 from tests.helpers.services.whole_assembly import extract_pdf_text
 from tests.helpers.ui.minutes_editor_steps import name_officers, submit_fact_dialog
-from tests.helpers.ui.signing_steps import record_as_approved, seal, sign_minutes
+from tests.helpers.ui.signing_steps import record_as_approved, sign_minutes
 from tests.helpers.ui.windows import home, settle
 
 __all__ = ["home"]
@@ -483,7 +483,6 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     )
     who.at(19, 0, date(2028, 6, 15))
     record_as_approved(who.page, who.settle)
-    seal(who.page, who.settle)
     assert app.meetings.detail(who.meeting).minutes_state is MinutesState.SEALED
     assert app.minute_book.verify() is None
     (sealed,) = app.minute_book.approval(who.meeting).documents

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import json
 from contextlib import suppress
+from dataclasses import replace
+from datetime import date
 from hashlib import sha256
 from pathlib import Path
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session, defer
@@ -18,15 +20,14 @@ from secretariat.db.change_journal import counter
 from secretariat.db.store import Store
 from secretariat.features.association.models import Association
 from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
-from secretariat.features.meetings.minute_book.rows import SealRow, SignedDocumentRow
+from secretariat.features.meetings.minute_book.rows import SealRow, SignedDocumentRow, select_versions
 from secretariat.features.meetings.minute_book.rules import (
     FingerprintEvidence,
-    SealKind,
     format_fingerprint_citation,
     format_sealed_name,
     format_signed_name,
 )
-from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.models import Meeting
 
 SERIES = "register"
 # The content holds the whole record of a meeting, so it is loaded only for verification.
@@ -60,7 +61,7 @@ def find_last_signed_document(session: Session) -> SignedDocument | None:
 
 
 def load_signed_records(session: Session, meeting_id: int) -> list[SignedDocument]:
-    """Load the signed minutes of a meeting, followed by their errata."""
+    """Load the versions and errata of a meeting's minutes, oldest first."""
     return list(session.scalars(_SIGNED.where(SignedDocument.meeting_id == meeting_id).order_by(SignedDocument.id)))
 
 
@@ -71,7 +72,7 @@ def count_issued_seal_numbers(session: Session) -> int:
 
 
 def load_signed_document_rows(session: Session, meeting: Meeting) -> tuple[SignedDocumentRow, ...]:
-    """Load the archived minutes of a meeting, followed by their errata.
+    """Load the versions and errata of a meeting's minutes, oldest first.
 
     Documents sealed in the legacy format carry the fingerprint of their seal.
     """
@@ -86,19 +87,29 @@ def load_signed_document_rows(session: Session, meeting: Meeting) -> tuple[Signe
         )
         for record in load_signed_records(session, meeting.id)
     ]
-    signed_on = session.scalar(select(MeetingMinutes.signed_on).where(MeetingMinutes.meeting_id == meeting.id))
     legacy = [
         copy_fields(
             SignedDocumentRow,
             seal,
             name=format_sealed_name(seal.number),
-            signed_on=signed_on
-            if signed_on and seal.kind is SealKind.MINUTES
-            else seal.sealed_at.astimezone(ZoneInfo(meeting.time_zone)).date(),
+            signed_on=_read_legacy_date(session.get_one(Seal, seal.id)),
         )
         for seal in seals.values()
     ]
-    return (*legacy, *signed)
+    rows = [*legacy, *signed]
+    return tuple(replace(row, version_number=len(select_versions(rows[:end]))) for end, row in enumerate(rows, start=1))
+
+
+def _read_legacy_date(seal: Seal) -> date:
+    content = json.loads(seal.content)
+    minutes = content.get("facts", {}).get("minutes", {})
+    return date.fromisoformat(minutes.get("signed_on") or content["sealed_on"])
+
+
+def load_current_documents(session: Session, meeting: Meeting) -> tuple[SignedDocumentRow, ...]:
+    """Load the last version of a meeting's minutes, followed by its errata; empty if they were never finished."""
+    rows = load_signed_document_rows(session, meeting)
+    return tuple(row for row in rows if row.version_number == rows[-1].version_number)
 
 
 def find_latest_fingerprint(session: Session) -> FingerprintEvidence | None:

@@ -16,7 +16,6 @@ from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_change, load_row_changes
 from secretariat.features.association import queries as association_queries
 from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
-from secretariat.features.meetings.minute_book.queries import load_signed_records
 from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
 from secretariat.features.meetings.minute_book.rules import ChainLink, SealKind, compute_chain_fingerprint
 from secretariat.features.meetings.models import Meeting
@@ -27,6 +26,10 @@ from secretariat.features.meetings.short_minutes.queries import build_signed_fac
 def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[ChainLink, ...]]:
     """Load the hash chains to verify, as ``(seals by number, signed documents in signing order)``."""
     zone = ZoneInfo(association_queries.load_time_zone(session))
+    last_digests: dict[int, str] = {}
+    for model in (Seal, SignedDocument):
+        versions = select(model.meeting_id, model.pdf_digest).where(model.kind != SealKind.ERRATUM)
+        last_digests |= dict(session.execute(versions.order_by(model.id)).all())
 
     @cache
     def load_snapshot(meeting_id: int) -> dict[str, Any]:
@@ -38,12 +41,10 @@ def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[Cha
         return "" if content is None else hashlib.sha256(bytes(content)).hexdigest()
 
     def load_facts(document: Seal | SignedDocument, meeting: Meeting) -> dict[str, Any] | None:
-        if document.kind is SealKind.MINUTES:
-            return load_snapshot(meeting.id)
-        # The tables hold the last version of short minutes, except while it is being corrected.
-        is_finished = document.kind is SealKind.SHORT and meeting.minutes_state is not MinutesState.DRAFT
-        is_current = is_finished and document in load_signed_records(session, meeting.id)[-1:]
-        return build_signed_facts(session, meeting) if is_current else None
+        # The tables hold the last version, except while it is being corrected.
+        if meeting.minutes_state is MinutesState.DRAFT or document.pdf_digest != last_digests.get(meeting.id):
+            return None
+        return build_signed_facts(session, meeting) if document.kind is SealKind.SHORT else load_snapshot(meeting.id)
 
     def build_link(document: Seal | SignedDocument, number: int, stated: dict[str, Any]) -> ChainLink:
         meeting = session.get_one(Meeting, document.meeting_id)
@@ -83,8 +84,15 @@ def find_missing_sealed_meeting(session: Session) -> str | None:
     return session.scalar(query.limit(1))
 
 
+def load_references_in_correction(session: Session) -> tuple[str, ...]:
+    """Load the references of the meetings whose minutes were finished and are a draft again."""
+    has_version = Meeting.id.in_(select(Seal.meeting_id)) | Meeting.id.in_(select(SignedDocument.meeting_id))
+    query = select(Meeting.reference).where(Meeting.minutes_state == MinutesState.DRAFT, has_version)
+    return tuple(session.scalars(query.order_by(Meeting.held_on)))
+
+
 def load_undone_fingerprints(session: Session) -> set[str]:
-    """Return the fingerprints of the signatures that were undone, according to the journal."""
+    """Return the fingerprints of the signatures that were undone, as earlier program versions allowed."""
     change, table = journal_change.c, SignedDocument.__tablename__
     entries = session.scalars(select(change.entry_id).where(change.table_name == table, change.operation == "delete"))
     row_changes = (row_change for entry_id in entries.all() for row_change in load_row_changes(session, entry_id))

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.features.meetings import queries as meeting_queries
-from secretariat.features.meetings.minute_book.queries import load_seal_rows, load_signed_document_rows
+from secretariat.features.meetings.minute_book.queries import load_signed_document_rows
 from secretariat.features.meetings.minute_book.rows import ApprovalRow, ApprovingMeeting
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.planning.rules import AgendaSuggestionKind
@@ -61,23 +61,23 @@ def find_approving_meeting(session: Session, meeting: Meeting) -> Meeting | None
 
 
 def load_approval_row(session: Session, meeting: Meeting, today: date) -> ApprovalRow:
-    """Load the signature, approval and sealing status of the minutes of a meeting."""
+    """Load the state, versions and later approval of the minutes of a meeting."""
     minutes = meeting_queries.load_minutes_record(session, meeting.id)
     approved_on = minutes.approved_on if minutes else None
     positions = {item.meeting_id: item.position for item in load_approving_items(session, meeting)}
     if minutes is not None and approved_on is not None:
         later = session.get(Meeting, minutes.approved_in_id) if minutes.approved_in_id is not None else None
+    elif (later := find_approving_meeting(session, meeting)) is not None:
+        approved_on = later.held_on
     else:
         later = session.get(Meeting, list(positions)[-1]) if positions else _find_next_meeting(session, meeting)
     return ApprovalRow(
         meeting_id=meeting.id,
         state=meeting.minutes_state,
         asks_approval=approved_on is not None or requires_minutes_approval(session, meeting, today),
-        signed_on=minutes.signed_on if minutes else None,
         approved_on=approved_on,
         approving=copy_fields(ApprovingMeeting, later, position=positions.get(later.id)) if later else None,
         documents=load_signed_document_rows(session, meeting),
-        seals=load_seal_rows(session, meeting.id),
     )
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import date, datetime, timedelta
 
 from sqlalchemy import func, select
@@ -12,12 +13,14 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.models import Declaration
 from secretariat.features.committees.queries.officers_and_declarations import load_officers_change
 from secretariat.features.committees.rules import compute_declaration_deadline
+from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import load_previous_messages
+from secretariat.features.mail.rows import MessageRow
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.decisions.queries import load_decision_rows
+from secretariat.features.meetings.minute_book.queries import load_seal_rows, load_signed_document_rows
 from secretariat.features.meetings.minute_book.rows import PostMeetingTasks
-from secretariat.features.meetings.minute_book.rules import parse_article_numbers
-from secretariat.features.meetings.minutes.documents import build_minutes_signatories
+from secretariat.features.meetings.minute_book.rules import SealKind, parse_article_numbers
 from secretariat.features.meetings.minutes.queries import load_meeting_facts
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries import electoral_roll
@@ -60,6 +63,19 @@ def load_minutes_recipients(session: Session, meeting: Meeting, today: date) -> 
     return load_convocation_recipients(session, meeting, roll, today=today, with_candidates=False)
 
 
+def load_sent_minutes(session: Session, meeting: Meeting, today: date) -> Mapping[int | str, MessageRow]:
+    """Load, by recipient, the messages that carried the minutes as they now stand."""
+    messages = load_previous_messages(session, MINUTES.name, Meeting.__tablename__, meeting.id, today)
+    documents = load_signed_document_rows(session, meeting)
+    if len(documents) < 2:
+        return messages
+    if documents[-1].kind is SealKind.ERRATUM:
+        return {key: row for key, row in messages.items() if (row.sent_on or today) >= documents[-1].signed_on}
+    corrected_at = load_seal_rows(session, meeting.id)[-1].sealed_at
+    later_ids = set(session.scalars(select(Mailing.id).where(Mailing.created_at >= corrected_at)))
+    return {key: row for key, row in messages.items() if row.mailing_id in later_ids}
+
+
 def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime, today: date) -> PostMeetingTasks:
     """Load the tasks left after a meeting: declaration, rule updates, mailing and open decisions."""
     day, facts = meeting.held_on, load_meeting_facts(session, meeting, now=now, today=today)
@@ -71,7 +87,6 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
     declared_on = select(func.min(Declaration.declared_on)).where(Declaration.changed_on >= day)
     mandates = select(func.count(Candidate.mandate_id)).join(Election).where(Election.meeting_id == meeting.id)
     return PostMeetingTasks(
-        signers=tuple((signatory.name, signatory.role) for signatory in build_minutes_signatories(facts)),
         incoming_count=len(change.incoming),
         has_other_officers=not change.is_empty,
         amending=tuple(resolution.number for resolution in amending),
@@ -81,7 +96,7 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
         else None,
         declared_on=session.scalar(declared_on),
         reader_count=len(load_minutes_recipients(session, meeting, today)),
-        sent_count=len(load_previous_messages(session, MINUTES.name, Meeting.__tablename__, meeting.id, today)),
+        sent_count=len(load_sent_minutes(session, meeting, today)),
         has_votes=any(item.resolutions or item.elections or item.offices for item in facts.all_items),
         mandate_count=session.scalar(mandates) or 0,
         open_decision_count=len(load_decision_rows(session, today, open_only=True, meeting_id=meeting.id)),

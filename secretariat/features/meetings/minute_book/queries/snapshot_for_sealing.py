@@ -80,8 +80,6 @@ MEETING_TABLES: tuple[tuple[type[Record], str, type[Record] | None], ...] = (
 )
 # Columns that still change after the meeting.
 _MUTABLE_COLUMNS = frozenset({"version", "mandate_id", OfficeElection.mandate_changes.key})
-APPROVAL_COLUMNS = ("approved_on", "approved_in_id")
-"""Columns of the minutes that are set after signing, and so are covered by the seal."""
 
 
 def build_meeting_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]:

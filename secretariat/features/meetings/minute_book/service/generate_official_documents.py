@@ -29,7 +29,6 @@ from secretariat.features.committees.queries.officers_and_declarations import (
 )
 from secretariat.features.committees.rows import OfficersDiff
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.meetings.minute_book import queries
@@ -42,10 +41,10 @@ from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import
     load_adopted_resolutions,
     load_minutes_recipients,
     load_post_meeting_tasks,
+    load_sent_minutes,
 )
 from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import load_embedded_annexes
 from secretariat.features.meetings.minute_book.rows import FilingPack, PostMeetingTasks, SignedDocumentRow
-from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.minutes.documents import build_certified_extract, build_full_minutes
 from secretariat.features.meetings.minutes.queries import load_annexes, load_meeting_facts
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
@@ -64,15 +63,15 @@ from secretariat.pdf.atomic_file_output import Target, open_pdf_output
 from secretariat.pdf.merge_and_sanitize import count_pdf_pages
 
 
-class MinutesNotSignedError(UserError):
+class MinutesNotFinishedError(UserError):
     """The minutes are still a draft."""
 
 
-def check_minutes_signed(meeting: Meeting) -> None:
-    """Raise ``MinutesNotSignedError`` if the minutes are still editable."""
+def check_minutes_finished(meeting: Meeting) -> None:
+    """Raise ``MinutesNotFinishedError`` if the minutes are still editable."""
     if meeting.minutes_state not in LOCKED_MINUTES:
-        raise MinutesNotSignedError(
-            N_("The minutes of “{title}” are still a draft. Have them signed first."), title=meeting.title
+        raise MinutesNotFinishedError(
+            N_("The minutes of “{title}” are still a draft. Finish them first."), title=meeting.title
         )
 
 
@@ -85,12 +84,12 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             return self._load_tasks(unit, unit.get(Meeting, meeting_id))
 
     def signed_document_pdf(self, document: SignedDocumentRow) -> bytes:
-        """Return the archived PDF of signed minutes or of an erratum."""
+        """Return the archived PDF of finished minutes or of an erratum."""
         with self._store.read() as unit:
             return load_attachment_content(unit.session, document.pdf_digest)
 
     def print_minutes(self, meeting_id: int, target: Target, progress: Progress | None = None) -> int:
-        """Write the minutes as PDF, using the archived file once signed; return the page count."""
+        """Write the minutes as PDF, using the archived file once finished; return the page count."""
         with self._store.read() as unit:
             content = self._get_minutes_pdf(unit, unit.get(Meeting, meeting_id), progress)
         with open_pdf_output(target) as file:
@@ -100,7 +99,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
     def export_minutes_docx(self, meeting_id: int, target: Target) -> None:
         """Write the minutes as a Word document that says on every page that it is a draft, or a copy.
 
-        A copy of signed minutes mentions their errata. Raises ``InfrastructureError`` on a disk error.
+        A copy of finished minutes mentions their errata. Raises ``InfrastructureError`` on a disk error.
         """
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
@@ -110,10 +109,13 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
                 return
             draft = load_minutes_draft(unit.session, meeting, self._today(unit))
             document = build_full_minutes(draft, self._load_facts(unit, meeting))
-            errata = queries.load_signed_document_rows(unit.session, meeting)[1:]
-            is_signed = meeting.minutes_state in LOCKED_MINUTES
-        state = _("Copy of the signed minutes. The signed PDF is the original.") if is_signed else document.state
-        if errata:
+            is_finished = meeting.minutes_state in LOCKED_MINUTES
+            documents = queries.load_current_documents(unit.session, meeting) if is_finished else ()
+        state = _("Copy of the minutes. The archived PDF is the original.") if is_finished else document.state
+        if documents and documents[0].version_number > 1:
+            title = _("{title} (version {number})", title=document.title, number=documents[0].version_number)
+            document = replace(document, title=title)
+        if errata := documents[1:]:
             state += " " + ngettext(
                 "These minutes have one erratum.", "These minutes have {count} errata.", len(errata)
             )
@@ -144,11 +146,11 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
     def build_filing_pack(self, meeting_id: int) -> FilingPack:
         """Build the documents that the prefecture and the bank need after a meeting, with a guide.
 
-        Raises ``MinutesNotSignedError``.
+        Raises ``MinutesNotFinishedError``.
         """
         with self._store.read() as unit:
             session, meeting, today = unit.session, unit.get(Meeting, meeting_id), self._today(unit)
-            check_minutes_signed(meeting)
+            check_minutes_finished(meeting)
             day, draft, tasks = (
                 meeting.held_on,
                 load_minutes_draft(session, meeting, today),
@@ -197,21 +199,19 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         return folder
 
     def build_minutes_letters(self, meeting_id: int) -> MinutesLetters:
-        """Build the mailing of signed minutes, annexes and errata to the convened members.
+        """Build the mailing of finished minutes, annexes and errata to the convened members.
 
-        Recipients who already had the latest version are excluded. Raises ``MinutesNotSignedError``.
+        Recipients who already had the latest version are excluded. Raises ``MinutesNotFinishedError``.
         """
         with self._store.read() as unit:
             session, meeting, today = unit.session, unit.get(Meeting, meeting_id), self._today(unit)
-            check_minutes_signed(meeting)
-            detail, documents = self._load_detail(unit, meeting_id), queries.load_signed_document_rows(session, meeting)
+            check_minutes_finished(meeting)
+            detail, documents = self._load_detail(unit, meeting_id), queries.load_current_documents(session, meeting)
             recipients = [
                 copy_fields(MemberAddressee, row, party_id=row.id)
                 for row in load_minutes_recipients(session, meeting, today)
             ]
-            sent_messages = load_previous_messages(session, MINUTES.name, Meeting.__tablename__, meeting_id, today)
-            since = documents[-1].signed_on if len(documents) > 1 else meeting.held_on
-            sent_messages = {key: row for key, row in sent_messages.items() if (row.sent_on or today) >= since}
+            sent_messages = load_sent_minutes(session, meeting, today)
             files = {
                 f"document-{rank}": labelled_file
                 for rank, labelled_file in enumerate(self._load_signed_files(unit, meeting))
@@ -273,14 +273,13 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         return load_meeting_facts(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
     def _get_minutes_pdf(self, unit: ReadUnit, meeting: Meeting, progress: Progress | None = None) -> bytes:
+        documents = queries.load_current_documents(unit.session, meeting)
+        if documents and meeting.minutes_state in LOCKED_MINUTES:
+            return load_attachment_content(unit.session, documents[0].pdf_digest)
         if is_short_minutes_started(unit.session, meeting.id):
             page = load_short_minutes_page(unit.session, meeting)
-            if page.is_finished:
-                return load_attachment_content(unit.session, page.versions[-1].pdf_digest)
             draft = load_short_minutes_document(unit.session, page)
             return _write_to_bytes(lambda file: write_minutes(file, draft, progress=progress))
-        if documents := queries.load_signed_document_rows(unit.session, meeting):
-            return load_attachment_content(unit.session, documents[0].pdf_digest)
         document = build_full_minutes(
             load_minutes_draft(unit.session, meeting, self._today(unit)), self._load_facts(unit, meeting)
         )
@@ -293,8 +292,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         files = [(_("Minutes {reference}", reference=meeting.reference), ".pdf", self._get_minutes_pdf(unit, meeting))]
         files += [
             (_("Erratum {number}", number=rank), ".pdf", load_attachment_content(session, erratum.pdf_digest))
-            for rank, erratum in enumerate(queries.load_signed_document_rows(session, meeting)[1:], start=1)
-            if erratum.kind is SealKind.ERRATUM
+            for rank, erratum in enumerate(queries.load_current_documents(session, meeting)[1:], start=1)
         ]
         files += [
             (
@@ -337,21 +335,21 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         offices = [election for item in facts.all_items for election in item.offices if with_elections]
         if not resolutions and not elections and not offices:
             return None
+        minutes = load_minutes_record(unit.session, meeting.id)
         secretary = facts.signing_secretary
         signatory = next((row for row in draft.signatories if row.is_default), None)
-        document = build_certified_extract(
+        return build_certified_extract(
             draft,
             facts,
             resolutions,
             elections=elections,
             offices=offices,
-            notes=build_extract_source_notes(draft, queries.load_signed_document_rows(unit.session, meeting)),
-            rewordings=minutes.rewordings if (minutes := load_minutes_record(unit.session, meeting.id)) else "",
+            notes=build_extract_source_notes(draft, queries.load_current_documents(unit.session, meeting)),
+            rewordings=minutes.rewordings if minutes and meeting.minutes_state in LOCKED_MINUTES else "",
             signed_on=draft.meeting.today,
             name=name or (signatory.name if signatory else secretary.text if secretary else ""),
             quality=quality or (signatory.title if signatory else _("Secretary of the meeting")),
         )
-        return replace(document, mark=queries.load_latest_citation(unit.session))
 
 
 def _write_to_bytes(write: Callable[[io.BytesIO], object]) -> bytes:

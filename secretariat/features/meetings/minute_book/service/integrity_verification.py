@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from sqlalchemy.orm import Session
@@ -16,6 +17,7 @@ from secretariat.features.meetings.minute_book.queries import load_recorded_fing
 from secretariat.features.meetings.minute_book.queries.hash_chain import (
     find_missing_sealed_meeting,
     load_chain_links,
+    load_references_in_correction,
     load_undone_fingerprints,
 )
 from secretariat.features.meetings.minute_book.rows import EvidenceCheck, MinuteBookVerification
@@ -25,10 +27,10 @@ from secretariat.features.meetings.minute_book.rules import (
     ChainLink,
     FingerprintEvidence,
     NoFingerprintError,
-    equal_ignoring_whitespace,
     extract_fingerprints,
     find_first_broken_link,
     format_fingerprint,
+    matches_archived_pages,
     parse_typed_fingerprint,
 )
 from secretariat.formats.text_extraction import extract_text_and_stamps
@@ -62,8 +64,12 @@ class MinuteBookVerificationActions(BaseService):
                 ),
                 *_compare_local_log(session, chain_links),
             ]
+            in_correction = load_references_in_correction(session)
         return MinuteBookVerification(
-            count=len({link.pdf_digest for link in chain_links}), broken=broken, evidence_checks=tuple(checks)
+            count=len({link.pdf_digest for link in chain_links}),
+            broken=broken,
+            evidence_checks=tuple(checks),
+            in_correction=in_correction,
         )
 
     def record_fingerprint(self) -> None:
@@ -88,7 +94,11 @@ def _read_source(source: Path | str, progress: Progress | None) -> tuple[str, li
     if isinstance(source, str):
         return _("The fingerprint entered"), [parse_typed_fingerprint(source)]
     text = extract_text_and_stamps(source, progress)
-    fingerprints = [evidence for page in text.pages for evidence in extract_fingerprints(page)]
+    fingerprints = [
+        replace(evidence, earlier_pages=text.pages[:index])
+        for index, page in enumerate(text.pages)
+        for evidence in extract_fingerprints(page)
+    ]
     fingerprints += [FingerprintEvidence(fingerprint=digest) for digest in text.stamped]
     if not fingerprints:
         raise NoFingerprintError(
@@ -118,7 +128,7 @@ def _compare_source(
                 archived[link.pdf_digest] = extract_text_and_stamps(
                     load_attachment_content(session, link.pdf_digest), progress
                 ).pages
-            if not any(equal_ignoring_whitespace(evidence.page, page) for page in archived[link.pdf_digest]):
+            if not matches_archived_pages(evidence, archived[link.pdf_digest]):
                 message = _(
                     "{paper}: {witness} has the right fingerprint, but its text differs from the archived PDF.",
                     paper=link.name,

@@ -259,7 +259,7 @@ def build_certified_extract(
     """Build a certified extract of the minutes with the given resolutions and elections in full (AG-35).
 
     ``notes`` describe the source; ``name`` and ``quality`` identify the person certifying. ``rewordings`` holds the
-    passages that were reworded before signing, which the extract quotes as signed.
+    passages that were reworded before finishing, which the extract quotes.
     """
     meeting, association = draft.meeting, draft.association
     blocks = [

@@ -287,6 +287,12 @@ def add_signing_line(text: str, line: str) -> str:
     return f"{main.rstrip()}\n\n{line}\n{annexes}"
 
 
+def remove_signing_line(text: str) -> str:
+    """Remove the « Fait à…, le… » that ends finished minutes, so that their next version bears its own date."""
+    main, annexes = split_annexes(text)
+    return re.sub(r"\n(Fait (à|le)|Done (in|on)) .*\n*\Z", "", main) + annexes
+
+
 def restore_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
     """Replace each passage that matches an entry verbatim, time included, with the entry's reference."""
     parts = split_paragraphs(body)

@@ -23,6 +23,7 @@ from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.decisions.queries import load_earlier_open_decisions
 from secretariat.features.meetings.decisions.service import format_decision_line
+from secretariat.features.meetings.minute_book.queries.minutes_approval import find_approving_meeting
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingMinutes
 from secretariat.features.meetings.planning import queries
 from secretariat.features.meetings.planning.calendar_export import build_calendar_entries
@@ -58,7 +59,8 @@ from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.service.election_results import end_started_elections
 from secretariat.formats.icalendar_writer import write_calendar
 
-_UNAPPROVED_STATES = (MinutesState.DRAFT, MinutesState.SIGNED)
+_UNAPPROVED_STATES = (MinutesState.DRAFT, MinutesState.SIGNED, MinutesState.SEALED)
+_APPROVAL_DAYS = 2 * 366  # Older minutes are left alone, or entering the rule would put them all on the agenda.
 _UNDECIDED = frozenset({ResolutionState.PENDING, ResolutionState.OPEN, ResolutionState.NOT_PUT})
 _LOOKBACK_PERIOD = timedelta(days=3 * 366)
 
@@ -102,7 +104,9 @@ def _suggest_approvals(session: Session, meeting: Meeting) -> list[AgendaSuggest
         earlier
         for rank, earlier in enumerate(earlier_meetings)
         if (earlier.minutes_state in _UNAPPROVED_STATES or (rank == 0 and earlier.minutes_state is MinutesState.NONE))
+        and (rank == 0 or (meeting.held_on - earlier.held_on).days <= _APPROVAL_DAYS)
         and requires_minutes_approval(session, earlier, meeting.held_on)
+        and find_approving_meeting(session, earlier) is None
         and session.scalar(select(MeetingMinutes.approved_on).where(MeetingMinutes.meeting_id == earlier.id)) is None
     ]
     return [
@@ -363,6 +367,7 @@ def create_default_agenda(unit: WriteUnit, meeting: Meeting) -> None:
     if (
         is_first
         and not is_club
+        and requires_minutes_approval(unit.session, meeting, meeting.held_on)
         and meeting.kind in (MeetingKind.ORDINARY, MeetingKind.MIXED)
         and not queries.has_earlier_meeting(unit.session, meeting)
     ):

@@ -45,6 +45,8 @@ from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
 from secretariat.features.meetings.text import format_of_meeting
 from secretariat.features.meetings.ui.minutes.autosave_and_merge import MinutesAutosaver
 from secretariat.features.meetings.ui.minutes.fact_actions import MinutesFactActions
+from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
+from secretariat.features.meetings.ui.minutes.follow_up_panel import FinishedMinutesPanel
 from secretariat.features.meetings.ui.minutes.header import MinutesHeader
 from secretariat.features.meetings.ui.minutes.outline_and_checklist import (
     MinutesOutline,
@@ -52,8 +54,6 @@ from secretariat.features.meetings.ui.minutes.outline_and_checklist import (
     format_missing_count,
 )
 from secretariat.features.meetings.ui.minutes.qt_document import CursorPosition
-from secretariat.features.meetings.ui.minutes.signatories_followup_panel import SignedMinutesPanel
-from secretariat.features.meetings.ui.minutes.signing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.ui import theme
 from secretariat.ui.actions import act
@@ -107,7 +107,7 @@ class MinutesView(Panel):
         self.text = MinutesTextEdit()
         self.actions_ = MinutesFactActions(context, self.text, self.save_now)
         self.workflow = MinutesWorkflow(context, self, self.save_now)
-        self.top, self.signed = MinutesHeader(context, self.workflow), SignedMinutesPanel(context, self.workflow)
+        self.top, self.signed = MinutesHeader(context, self.workflow), FinishedMinutesPanel(context, self.workflow)
         self.outline, self.missing = MinutesOutline(self.text), MissingItemsPanel()
         self.guide = MissingItemNavigator(context, self)
         self.outline_button = button(
@@ -462,9 +462,9 @@ class MissingItemNavigator(QObject):
         return next((index for index, check in enumerate(self.missing) if check.reason == reason), -1)
 
     def go_first(self) -> None:
-        """Go to the first missing item."""
-        self._current = None
-        self.go_next()
+        """Go to the first missing item that is required, or else to the first optional one."""
+        if self.missing:
+            self.go_to_item(next((index for index, check in enumerate(self.missing) if check.is_required), 0))
 
     def go_next(self) -> None:
         """Go to the next missing item, or to the first one if the current item has been fixed."""

@@ -1,9 +1,11 @@
-"""Show the side panel of signed minutes: the signatories and the follow-up tasks."""
+"""Show the side panel of finished minutes: their versions and the follow-up tasks."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
+from datetime import date, timedelta
 from functools import partial
+from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import Qt
@@ -16,22 +18,24 @@ from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteesRoute, Route, StatutesRoute
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.commands import RecordDeclaration
-from secretariat.features.meetings.minute_book.rows import ApprovalRow, PostMeetingTasks
-from secretariat.features.meetings.minute_book.rules import MIN_FINGERPRINT_DIGITS, SealKind, format_fingerprint
+from secretariat.features.meetings.minute_book.rows import (
+    ApprovalRow,
+    ApprovingMeeting,
+    PostMeetingTasks,
+    select_versions,
+)
+from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep, MinuteBookRoute, SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.rules import ENDED_MEETING_STATES, LOCKED_MINUTES, MinutesState
+from secretariat.features.meetings.rules import ENDED_MEETING_STATES, LOCKED_MINUTES
+from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.ui.minutes.header import format_approving_meeting
-from secretariat.features.meetings.ui.minutes.signing import MinutesWorkflow
 from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions, open_prefecture_pack_dialog
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import (
-    Avatar,
     IconTile,
-    ThemedIcon,
     button,
     clear_layout,
     column,
@@ -54,8 +58,8 @@ def _load_approval(app: Application, meeting_id: int) -> tuple[ApprovalRow, Post
     return approval, app.minute_book.post_meeting_tasks(meeting_id) if approval.state in LOCKED_MINUTES else None
 
 
-class SignedMinutesPanel(Panel):
-    """List the tasks that follow the signing of minutes. ``buttons`` maps action keys to their buttons."""
+class FinishedMinutesPanel(Panel):
+    """List the tasks that follow finished minutes. ``buttons`` maps action keys to their buttons."""
 
     def __init__(self, context: UiContext, workflow: MinutesWorkflow) -> None:
         super().__init__("surface", margins=(0,), spacing=0)
@@ -68,8 +72,7 @@ class SignedMinutesPanel(Panel):
         self._tasks = Panel("surface", margins=(0,), spacing=10)
         holder = Panel("surface", margins=(16, 14, 16, 8), spacing=0)
         holder.add(self._tasks, None)
-        self.erratum = button(_("Add an erratum"), icon="edit", on=self.workflow.add_erratum)
-        self.add((ScrollColumn(holder), 1), row(self.erratum, margins=(16, 8, 16, 14)))
+        self.add((ScrollColumn(holder), 1))
 
     def open_meeting(self, meeting: MeetingDetail) -> None:
         """Show the follow-up tasks of a meeting's minutes. Nothing is reloaded if the meeting is the same."""
@@ -90,42 +93,39 @@ class SignedMinutesPanel(Panel):
         clear_layout(self._tasks.content)
         if follow_up is None:
             return
-        self._show_signatures(meeting, approval, follow_up)
+        self._show_versions(approval)
         self._tasks.add(divider_line(), label(_("Next steps"), "sub"))
-        self._show_declaration(meeting, follow_up)
+        self._show_declaration(meeting, approval, follow_up)
         self._show_articles(meeting, follow_up)
         self._show_sending(meeting, follow_up)
         self._show_mandates_and_decisions(meeting, follow_up)
         self._show_approval(meeting, approval)
         buttons = list(self.buttons.values())
-        for before, after in zip(buttons, (*buttons[1:], self.erratum), strict=False):
+        for before, after in pairwise(buttons):
             QWidget.setTabOrder(before, after)
-        if focused:
-            self.buttons.get(focused, self.erratum).setFocus()
+        if focused and buttons:
+            self.buttons.get(focused, buttons[0]).setFocus()
 
-    def _show_signatures(self, meeting: MeetingDetail, approval: ApprovalRow, follow_up: PostMeetingTasks) -> None:
-        day = format_short_day_month(approval.signed_on, meeting.today) if approval.signed_on else ""
-        self._tasks.add(label(pgettext("minutes", "Signed"), "sub"))
-        for name, role in follow_up.signers:
-            texts = _build_text_column(name, f"{role.lower()} · {day}")
-            plain = name.rpartition("\u00a0")[2]  # without « Mme »
-            self._tasks.add(wrap_layout(row(Avatar(plain), (texts, 1), ThemedIcon("checkcircle", "ok"), spacing=10)))
+    def _show_versions(self, approval: ApprovalRow) -> None:
+        versions = select_versions(approval.documents)
+        if versions and versions[-1].number is not None:
+            title = _("No. {number} in the minute book", number=versions[-1].number)
+            see = self._build_link("register", _("See the minute book"), MinuteBookRoute())
+            self._add_task("lock", "ok", title, _("Print the PDF to have it signed."), see)
+        else:
+            self._add_task("lock", "warn", _("Not in the minute book yet"), _("Click “Finish” to add these minutes."))
+        if len(approval.documents) == 1:
+            return
         for rank, document in enumerate(approval.documents):
-            if document.kind is SealKind.MINUTES:
-                text = _(
-                    "Fingerprint {fingerprint}…",
-                    fingerprint=format_fingerprint(document.fingerprint[:MIN_FINGERPRINT_DIGITS]),
-                )
-                self._tasks.add(fingerprint_label := label(text, "small"))
-                fingerprint_label.setToolTip(document.citation)
+            day = format_date(document.signed_on)
+            if document.kind is SealKind.ERRATUM:
+                text = _("Erratum of {date}", date=day)
             else:
-                text = _("Erratum of {date}", date=format_date(document.signed_on))
-                link = self._build_button(
-                    f"erratum {rank}", text, partial(self.workflow.open_document, document), "file", "link"
-                )
-                self._tasks.add(wrap_layout(row(link, None)))
+                text = _("Version {number} of {date}", number=document.version_number, date=day)
+            show = partial(self.workflow.open_document, document)
+            self._tasks.add(wrap_layout(row(self._build_button(f"document {rank}", text, show, "file", "link"), None)))
 
-    def _show_declaration(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
+    def _show_declaration(self, meeting: MeetingDetail, approval: ApprovalRow, follow_up: PostMeetingTasks) -> None:
         is_recent = meeting.today < add_months(meeting.held_on, 12)  # older meetings are no longer flagged
         is_due = follow_up.deadline is not None and follow_up.declared_on is None and is_recent
         if follow_up.deadline is not None or meeting.kind in ASSEMBLIES:
@@ -137,6 +137,9 @@ class SignedMinutesPanel(Panel):
                 title, detail = _("Folder for the bank or a funder"), _("nothing to declare to the prefecture")
             elif follow_up.declared_on is not None:
                 title, detail = _("Declared to the prefecture"), _("on {date}", date=format_date(follow_up.declared_on))
+                if _is_corrected_since(approval, follow_up.declared_on):
+                    detail = _("{when}. If the correction changed what you declared, declare it again.", when=detail)
+                    tone = "warn"
             else:
                 title, is_late = _format_declaration_title(follow_up), follow_up.deadline.rolled < meeting.today
                 day = follow_up.deadline.target
@@ -185,16 +188,13 @@ class SignedMinutesPanel(Panel):
             self._add_task("list", "neutral", title, _("follow-up will be suggested for the next agenda"), see)
 
     def _show_approval(self, meeting: MeetingDetail, approval: ApprovalRow) -> None:
-        later, name = approval.approving, format_approving_meeting(meeting, approval.approving)
-        if approval.seals:
-            title = _("No. {number} in the minute book", number=approval.seals[0].number)
-            day = self._context.to_local_time(approval.seals[0].sealed_at).date()
-            see = self._build_link("register", _("See the minute book"), MinuteBookRoute())
-            self._add_task("lock", "ok", title, _("sealed on {date}", date=format_date(day)), see)
-        elif approval.approved_on is not None:
+        later, name = approval.approving, _format_approving_meeting(meeting, approval.approving)
+        if approval.approved_on is not None:
             detail = _("on {date}", date=format_date(approval.approved_on))
             title = _("Approved by {meeting}", meeting=name) if later else pgettext("minutes", "Approved")
-            self._add_task("checkcircle", "ok", title, _("{when}. You can now seal them.", when=detail))
+            if _is_corrected_since(approval, approval.approved_on + timedelta(days=1)):
+                detail = _("{when}. The minutes were corrected since.", when=detail)
+            self._add_task("checkcircle", "ok", title, detail)
         elif approval.asks_approval:
             if later is not None and later.state in ENDED_MEETING_STATES:
                 detail = _("the minutes were not approved by a vote of {meeting}", meeting=name)
@@ -209,11 +209,11 @@ class SignedMinutesPanel(Panel):
             note = self._build_button(
                 "approve",
                 _("Mark as approved…"),
-                partial(self.workflow.advance_to, MinutesState.APPROVED),
+                self.workflow.approve,
                 kind="link",
             )
             restrict(Permission.SECRETARIAT, note)
-            self._add_task("checkcircle", "ok", _("Approval"), detail, note)
+            self._add_task("checkcircle", "neutral", _("Approval"), detail, note)
 
     def _add_task(self, icon: str, tone: str, title: str, detail: str, *buttons: QPushButton) -> None:
         texts = _build_text_column(title, detail)
@@ -248,6 +248,10 @@ class SignedMinutesPanel(Panel):
         )
 
 
+def _is_corrected_since(approval: ApprovalRow, day: date) -> bool:
+    return any(document.signed_on >= day for document in approval.documents[1:])
+
+
 def _build_text_column(title: str, detail: str) -> QVBoxLayout:
     return column(label(title, "medium", wrap=True), label(detail, "small", wrap=True), spacing=0)
 
@@ -261,4 +265,17 @@ def _format_declaration_title(follow_up: PostMeetingTasks) -> str:
     ]
     return _(
         "Declare {things}", things=format_list([subject for subject in subjects if subject] or [_("the dissolution")])
+    )
+
+
+def _format_approving_meeting(meeting: MeetingDetail, later: ApprovingMeeting | None) -> str:
+    """Name the later meeting that approves the minutes, e.g. « l’AG 2028 » or « la prochaine réunion »."""
+    if meeting.kind in ASSEMBLIES:
+        if later is not None and later.held_on.year == meeting.held_on.year:
+            return _("the general assembly of {date}", date=format_short_day_month(later.held_on))
+        return _("the {year} general assembly", year=later.held_on.year) if later else _("the next general assembly")
+    return (
+        _("the meeting of {date}", date=format_short_day_month(later.held_on, meeting.today))
+        if later
+        else _("the next meeting")
     )

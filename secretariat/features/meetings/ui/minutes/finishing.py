@@ -1,4 +1,4 @@
-"""Sign, approve and seal minutes and add errata, with the dialog of each step."""
+"""Finish and correct minutes, and record their later approval."""
 
 from __future__ import annotations
 
@@ -9,19 +9,19 @@ from typing import Any
 
 from PySide6.QtCore import QObject, QSize, Qt, Signal
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLineEdit, QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QWidget
 
 from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_date, format_short_date
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.roles import Permission
-from secretariat.features.meetings.minute_book.rows import SealRow, SignedDocumentRow
+from secretariat.features.meetings.minute_book.rows import SignedDocumentRow
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck
 from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
-from secretariat.features.meetings.rules import HELD_MEETING_STATES, MeetingState, MinutesState
+from secretariat.features.meetings.rules import LOCKED_MINUTES, MeetingState
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -158,10 +158,10 @@ class ApproveDialog(_StepDialog):
         self.on.set_value(self._meeting_dates.get(self.meeting.value()))
 
 
-class SignDialog(_StepDialog):
-    """Ask for the signing date and place of the minutes, showing the signatories and the missing items.
+class FinishDialog(_StepDialog):
+    """Ask for the date and place that end the minutes, showing the missing items.
 
-    A missing required item blocks signing. ``missing_requested`` fires when the user chooses to complete the items.
+    A missing required item blocks finishing. ``missing_requested`` fires when the user chooses to complete the items.
     """
 
     missing_requested = Signal()
@@ -171,53 +171,35 @@ class SignDialog(_StepDialog):
         context: UiContext,
         parent: QWidget,
         detail: MeetingDetail,
-        names: Sequence[str],
         missing: Sequence[MinutesCheck],
         on_done: Callable[[Any], Any],
         place: str = "",
     ) -> None:
-        self._is_blocked, count = any(check.is_required for check in missing), len(missing)
-        must_confirm_held = (
-            detail.state in (MeetingState.DRAFT, MeetingState.CONVENED) and detail.held_on <= detail.today
-        )
-        lines = min(count, _MAX_VISIBLE_ITEMS) + (-2 if self._is_blocked else 2 * must_confirm_held)
+        self._is_blocked = any(check.is_required for check in missing)
+        lines = min(len(missing), _MAX_VISIBLE_ITEMS) - (2 if self._is_blocked or not missing else 0)
         super().__init__(
             context,
             parent,
-            _("Have the minutes signed"),
+            _("Finish these minutes"),
             detail,
-            _("Sign anyway") if missing else _("Sign"),
-            lambda app, values: app.minute_book.sign(
-                detail.id, values["on"], place=values["place"], is_held=values.get("is_held", False)
-            ),
+            _("Finish"),
+            lambda app, values: app.minute_book.finish(detail.id, values["on"], place=values["place"]),
             on_done,
             QSize(560, _SIZE.height() + _ITEM_HEIGHT * lines),
         )
-        self.held = QCheckBox(_("Yes, it took place on {date}", date=format_date(detail.held_on)))
-        if must_confirm_held:
-            self.form.add("is_held", _("Did this meeting take place?"), self.held)
-        self.on = DateEdit(DateTense.PAST, context.today(), today=context.today)
-        self.form.add("on", _("Signed on"), self.on, 6, required=True)
         self.place = QLineEdit(place)
-        self.form.add("place", _("Signed in"), self.place, 6)
-        locked = _(
-            "The text will be locked and archived as a PDF, to print and sign by hand. To correct a mistake "
-            "afterwards, add an erratum."
-        )
-        self.form.add_widget(label(_("Signed by: {names}", names=" · ".join(filter(None, names))), wrap=True))
-        self.form.add_widget(label(locked, "small", wrap=True))
+        self.form.add("place", _("Written in"), self.place, 6)
+        self.on = DateEdit(DateTense.PAST, context.today(), today=context.today)
+        self.form.add("on", _("On"), self.on, 6, required=True)
+        explanation = _("The minutes will be added to the minute book. You can still correct them with a new version.")
+        self.form.add_widget(label(explanation, "small", wrap=True))
         if missing:
             self._show_missing(missing)
-        (self.complete if self._is_blocked else self.held if must_confirm_held else self.on).setFocus()
+        (self.complete if self._is_blocked else self.on).setFocus()
 
     def submit(self) -> None:
-        """Sign the minutes, unless signing is blocked or the meeting is not confirmed as held."""
-        if self._is_blocked:
-            return
-        if "is_held" in self.form.fields and not self.held.isChecked():
-            self.form.set_error("is_held", _("Minutes can only be signed if the meeting took place."))
-            self.form.focus("is_held")
-        else:
+        """Finish the minutes, unless a required item is missing."""
+        if not self._is_blocked:
             super().submit()
 
     def _show_missing(self, missing: Sequence[MinutesCheck]) -> None:
@@ -236,7 +218,7 @@ class SignDialog(_StepDialog):
             message = ngettext(
                 "{count} optional detail can be added", "{count} optional details can be added", len(missing)
             )
-        reason = _("Complete the items marked in red before signing.") if self._is_blocked else ""
+        reason = _("Complete the items marked in red before finishing.") if self._is_blocked else ""
         self.body.insertWidget(0, ResultStrip("bad" if self._is_blocked else "warn", message, reason))
         self.body.insertWidget(1, ScrollColumn(content), 100)
         kind = "primary" if self._is_blocked else "secondary"
@@ -249,34 +231,6 @@ class SignDialog(_StepDialog):
     def _complete(self) -> None:
         self.reject()
         self.missing_requested.emit()
-
-
-class ErratumDialog(_StepDialog):
-    """Ask for the text of an erratum to signed minutes."""
-
-    def __init__(
-        self, context: UiContext, parent: QWidget, detail: MeetingDetail, on_done: Callable[[Any], Any]
-    ) -> None:
-        is_sealed = detail.minutes_state is MinutesState.SEALED
-        super().__init__(
-            context,
-            parent,
-            _("Add an erratum"),
-            detail,
-            _("Seal the erratum") if is_sealed else _("Add the erratum"),
-            lambda app, values: app.minute_book.add_erratum(detail.id, values["text"]),
-            on_done,
-        )
-        self.text = QPlainTextEdit()
-        self.text.setPlaceholderText(_("In the third resolution, read “12 votes for” instead of “21 votes for”."))
-        self.form.add("text", _("Text of the erratum"), self.text, required=True)
-        explanation = (
-            _("The erratum will be added to the minute book and cannot be changed afterwards.")
-            if is_sealed
-            else _("The erratum is a separate page, also to be signed. It will be sealed with the minutes.")
-        )
-        self.body.insertWidget(0, label(explanation, "small", wrap=True))
-        self.text.setFocus()
 
 
 class MinutesWorkflow(QObject):
@@ -294,39 +248,53 @@ class MinutesWorkflow(QObject):
         self._context, self._app, self._view = context, context.opened, view
 
     @needs(Permission.SECRETARIAT)
-    def advance_to(self, state: MinutesState) -> None:
-        """Sign, approve or seal the minutes, according to ``state``, after a confirmation dialog."""
-        detail, app, view = self.detail, self._app, self._view
+    def finish(self) -> None:
+        """Add the minutes to the minute book, after showing what a draft lacks."""
+        detail = self.detail
+        app = self._app
         if detail is None:
             return
+        if detail.minutes_state in LOCKED_MINUTES:  # signed with an earlier program version, so already dated
+            act(
+                self._context, lambda _p: app.minute_book.finish(detail.id), on_done=self._on_finished, owner=self._view
+            )
+            return
         self._save_now()
-        if state is MinutesState.SIGNED:
-            act(
-                self._context,
-                lambda _p: (app.minutes.checks(detail.id), app.minutes.facts(detail.id), app.association.detail().city),
-                on_done=partial(self._ask_signature, detail),
-                owner=view,
-            )
-        elif state is MinutesState.APPROVED:
-            ask = partial(self._ask_approval, detail)
-            act(self._context, lambda _p: app.meetings.meetings(), on_done=ask, owner=view)
-        elif self._confirm_seal(detail):
-            act(
-                self._context,
-                lambda _p: app.minute_book.seal(detail.id, is_held=True),
-                on_done=self._on_sealed,
-                owner=view,
-                title=_("Sealing the minutes"),
-            )
+        act(
+            self._context,
+            lambda _p: (app.minutes.checks(detail.id), app.association.detail().city),
+            on_done=partial(self._ask_to_finish, detail),
+            owner=self._view,
+        )
 
     @needs(Permission.SECRETARIAT)
-    def add_erratum(self) -> None:
-        """Open the dialog that adds an erratum to signed minutes."""
-        if (detail := self.detail) is not None:
-            ErratumDialog(self._context, self._view, detail, self.open_document).open()
+    def correct(self, *, has_errata: bool = False) -> None:
+        """Start the next version of finished minutes."""
+        detail = self.detail
+        if detail is None:
+            return
+        warning = _("The new version will also replace the errata. Copy their corrections into the minutes.")
+        if not has_errata or self._context.ask(self._view, _("Correct"), warning, verb=_("Correct")):
+            act(self._context, lambda _p: self._app.minute_book.correct(detail.id), owner=self._view)
+
+    @needs(Permission.SECRETARIAT)
+    def discard_correction(self) -> None:
+        """Return to the last version of the minutes, after a confirmation."""
+        detail = self.detail
+        name = _("Discard the correction")
+        if detail is not None and self._context.ask(self._view, name, _("Your changes will be lost."), verb=name):
+            self._save_now()
+            act(self._context, lambda _p: self._app.minute_book.discard_correction(detail.id), owner=self._view)
+
+    @needs(Permission.SECRETARIAT)
+    def approve(self) -> None:
+        """Ask which later meeting approved the minutes."""
+        if self.detail is not None:
+            ask = partial(self._ask_approval, self.detail)
+            act(self._context, lambda _p: self._app.meetings.meetings(), on_done=ask, owner=self._view)
 
     def show_pdf(self) -> None:
-        """Open a print preview of the minutes. Signed minutes use their archived PDF."""
+        """Open a print preview of the minutes. Finished minutes use their archived PDF."""
         detail, register = self.detail, self._app.minute_book
         if detail is None:
             return
@@ -371,38 +339,16 @@ class MinutesWorkflow(QObject):
             on_done=lambda content: show_pdf(self._context, window, name, f"{name}.pdf", content),
         )
 
-    def _ask_signature(self, detail: MeetingDetail, loaded: Any) -> None:
-        checks, facts, city = loaded
-        names = [
-            signatory.text_with_office
-            for signatory in (facts.signing_chair, facts.signing_secretary)
-            if signatory is not None
-        ]
+    def _ask_to_finish(self, detail: MeetingDetail, loaded: Any) -> None:
+        checks, city = loaded
         missing = [check for check in checks if not check.is_met]
-        dialog = SignDialog(
-            self._context, self._view, detail, names, missing, lambda _document: None, city or detail.city
-        )
+        dialog = FinishDialog(self._context, self._view, detail, missing, self._on_finished, city or detail.city)
         dialog.missing_requested.connect(self.missing_requested)
         dialog.open()
 
     def _ask_approval(self, detail: MeetingDetail, meetings: Any) -> None:
         ApproveDialog(self._context, self._view, detail, meetings, lambda _done: None).open()
 
-    def _confirm_seal(self, detail: MeetingDetail) -> bool:
-        """Ask the user to confirm the sealing.
-
-        Minutes signed with an earlier version of the program may belong to a meeting never marked as held.
-        """
-        message = _(
-            "The minutes will be numbered and stay in the minute book permanently. You cannot undo this, but you can "
-            "add an erratum."
-        )
-        if detail.state in HELD_MEETING_STATES:
-            question, verb = _("Seal the minutes of “{title}”?", title=detail.title), _("Seal")
-        else:
-            question, verb = _("Did this meeting take place?"), _("Yes, seal its minutes")
-        return self._context.ask(self._view, question, message, verb=verb)
-
-    def _on_sealed(self, seal: SealRow) -> None:
-        text = _("Minutes sealed as no. {number} in the minute book", number=seal.number)
+    def _on_finished(self, document: SignedDocumentRow) -> None:
+        text = _("Minutes sealed as no. {number} in the minute book", number=document.number)
         self._context.notify(text, action=_("Open"), on_action=self.show_pdf)

@@ -1,0 +1,24 @@
+"""Check minutes before they are mailed."""
+
+from __future__ import annotations
+
+from secretariat.core.errors import StaleRecordError
+from secretariat.core.i18n import N_
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.mail.models import Mailing
+from secretariat.features.meetings.models import Meeting
+
+
+def check_mailed_minutes_current(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
+    """Reject a mailing of minutes that were corrected since it was prepared.
+
+    ``stamp`` is the latest fingerprint at preparation time; a mismatch raises a stale-record error.
+    """
+    from secretariat.features.meetings.minute_book.queries import load_signed_document_rows
+    from secretariat.features.meetings.text.letter_templates import MINUTES
+
+    if mailing.kind != MINUTES.name or mailing.about_id is None:
+        return
+    documents = load_signed_document_rows(unit.session, unit.get(Meeting, mailing.about_id))
+    if stamp != (documents[-1].fingerprint if documents else ""):
+        raise StaleRecordError(N_("These minutes were corrected in the meantime. Start the mailing again."))

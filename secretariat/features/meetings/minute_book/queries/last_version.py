@@ -1,0 +1,41 @@
+"""Load what the last version of minutes recorded, to correct it or return to it."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.db.change_journal import load_journal_history
+from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
+from secretariat.features.meetings.minute_book.rules import SealKind
+from secretariat.features.meetings.minutes.rules.fact_placeholders import remove_signing_line
+from secretariat.features.meetings.models import MeetingMinutes
+
+DRAFT_COLUMNS = ("body", "chaired_by", "secretary")
+"""Columns of the minutes that finishing fills in from the facts."""
+
+
+def load_last_content(session: Session, meeting_id: int) -> dict[str, Any]:
+    """Load the hashed content of the last version of a meeting's minutes; empty if they were never finished."""
+    for model in (SignedDocument, Seal):  # In the first format, the seal held the content.
+        query = select(model.content).where(model.meeting_id == meeting_id, model.kind != SealKind.ERRATUM)
+        if content := session.scalar(query.order_by(model.id.desc()).limit(1)):
+            return dict(json.loads(content))
+    return {}
+
+
+def load_last_draft(session: Session, minutes: MeetingMinutes) -> dict[str, str]:
+    """Load the ``DRAFT_COLUMNS`` as they were before finishing, when the text still referred to the facts.
+
+    Earlier program versions kept them only in the history. Failing that, the finished text becomes a free text.
+    """
+    if draft := load_last_content(session, minutes.meeting_id).get("draft"):
+        return dict(draft)
+    for entry in load_journal_history(session, table=MeetingMinutes.__tablename__, row_id=minutes.id):
+        changed = entry.changed
+        if "signed_on" in changed and "body" in changed and changed["body"][1] == minutes.body:
+            return {name: changed[name][0] for name in DRAFT_COLUMNS if name in changed}
+    return {"body": remove_signing_line(minutes.body)}

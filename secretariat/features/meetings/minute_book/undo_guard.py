@@ -1,0 +1,67 @@
+"""Keep undo and redo from changing a meeting whose minutes are finished."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.db.change_journal import RowChange
+from secretariat.db.model_base import Base
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import (
+    MEETING_TABLES,
+)
+from secretariat.features.meetings.minute_book.rules import (
+    APPROVAL_COLUMNS,
+)
+from secretariat.features.meetings.models import Meeting, MeetingDocument, MeetingMinutes
+from secretariat.features.meetings.service.base_and_state_checks import (
+    check_minutes_not_signed,
+)
+from secretariat.features.meetings.voting.models import BallotMark, CandidateVotes, ElectionRound, Resolution
+
+
+def _build_paths() -> dict[str, tuple[tuple[str, str], ...]]:
+    """Map each table to the ``(column, referenced table)`` pairs that lead to its meeting."""
+    meeting = Meeting.__tablename__
+    paths: dict[str, tuple[tuple[str, str], ...]] = {
+        model.__tablename__: ((column, parent.__tablename__ if parent else meeting),)
+        for model, column, parent in MEETING_TABLES
+    }
+    to_round = ("round_id", ElectionRound.__tablename__)
+    return paths | {
+        MeetingMinutes.__tablename__: (("meeting_id", meeting),),
+        MeetingDocument.__tablename__: (("meeting_id", meeting),),
+        CandidateVotes.__tablename__: (to_round,),
+        BallotMark.__tablename__: (("resolution_id", Resolution.__tablename__), to_round),
+    }
+
+
+_PATHS = _build_paths()
+
+
+def check_replay_allowed(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
+    """Raise ``MinutesLockedError`` if an undo or redo changes finished minutes, apart from their later approval."""
+    for change in changes:
+        values = {**(change.before or {}), **(change.after or {})} if change.operation != "block" else {}
+        if change.table == MeetingMinutes.__tablename__ and values and values.keys() <= set(APPROVAL_COLUMNS):
+            continue
+        meeting_id = _find_meeting_id(unit.session, change.table, change.first_id, values)
+        if meeting_id is not None and (meeting := unit.session.get(Meeting, meeting_id)) is not None:
+            check_minutes_not_signed(meeting)
+
+
+def _find_meeting_id(session: Session, table: str, row_id: int, values: Mapping[str, Any]) -> int | None:
+    if table == Meeting.__tablename__:
+        return row_id
+    columns = Base.metadata.tables[table].c
+    for column, parent_table in _PATHS.get(table, ()):
+        parent_id = values.get(column)
+        if parent_id is None:
+            parent_id = session.scalar(select(columns[column]).where(columns.id == row_id))
+        if parent_id is not None:
+            return _find_meeting_id(session, parent_table, int(parent_id), {})
+    return None

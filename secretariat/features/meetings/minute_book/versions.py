@@ -1,0 +1,164 @@
+"""Add versions of minutes, formal or short, to the minute book (decision 050)."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from secretariat.core.i18n import _
+from secretariat.db.attachments import store_attachment
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.meetings.minute_book import queries
+from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
+from secretariat.features.meetings.minute_book.rows import (
+    format_version_line,
+    select_versions,
+)
+from secretariat.features.meetings.minute_book.rules import (
+    CONTENT_FORMAT,
+    SealKind,
+    compute_chain_fingerprint,
+    format_fingerprint_footer,
+    format_signed_name,
+    to_canonical_json,
+)
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes
+from secretariat.features.meetings.rules import (
+    MinutesState,
+)
+
+_LOCK_SERIES = "signed"  # A counter used only as a lock between workstations.
+
+
+def add_version(
+    unit: WriteUnit,
+    meeting: Meeting,
+    kind: SealKind,
+    values: Mapping[str, Any],
+    document: MinutesContent,
+    *,
+    dated: date,
+    today: date,
+) -> None:
+    """Archive the next version of a meeting's minutes, enter it in the minute book and lock the meeting.
+
+    ``values`` is what its fingerprint covers.
+    """
+    earlier = select_versions(queries.load_signed_document_rows(unit.session, meeting))
+    values = {**values, "version": len(earlier) + 1}
+    document = replace(document, state=format_version_line(earlier, dated))
+    _archive_document(unit, meeting, kind, dated, values, document)
+    seal_archived_documents(unit, meeting, today)
+
+
+def seal_archived_documents(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Give a number to each archived document of a meeting that has none, and lock the meeting."""
+    rows = {row.fingerprint: row for row in queries.load_signed_document_rows(unit.session, meeting)}
+    for document in queries.load_signed_records(unit.session, meeting.id):
+        row = rows[document.fingerprint]
+        if row.number is None:
+            _seal_document(unit, meeting, document, row.version_number, today)
+    meeting.minutes_state = MinutesState.SEALED
+    unit.is_undoable = False
+
+
+def _archive_document(
+    unit: WriteUnit,
+    meeting: Meeting,
+    kind: SealKind,
+    signed_on: date,
+    values: Mapping[str, Any],
+    document: MinutesContent,
+) -> SignedDocument:
+    """Chain ``values`` after the last document, and store the document as a PDF that bears their fingerprint."""
+    session = unit.session
+    unit.take_number(_LOCK_SERIES)
+    last, seal = queries.find_last_signed_document(session), queries.find_last_seal(session)
+    previous, after_seal = last.fingerprint if last else "", seal.number if seal else 0
+    content = _build_base_content(unit, meeting, kind, last) | {
+        "signed_on": signed_on.isoformat(),
+        "after_seal": after_seal,
+        "quotes": _build_quotes(seal),
+        **values,
+    }
+    text, pdf = to_canonical_json(content), io.BytesIO()
+    fingerprint = compute_chain_fingerprint(previous, text)
+    write_minutes(
+        pdf,
+        replace(
+            document,
+            mark=format_fingerprint_footer(format_signed_name(kind, meeting.reference, signed_on), fingerprint),
+        ),
+    )
+    digest = store_attachment(
+        session, pdf.getvalue(), file_name=f"{meeting.reference}.pdf", media_type="application/pdf"
+    )
+    return unit.add(
+        SignedDocument(
+            meeting_id=meeting.id,
+            kind=kind,
+            signed_on=signed_on,
+            after_seal=after_seal,
+            content=text,
+            previous=previous,
+            fingerprint=fingerprint,
+            pdf_digest=digest,
+        )
+    )
+
+
+def _seal_document(unit: WriteUnit, meeting: Meeting, document: SignedDocument, version: int, today: date) -> Seal:
+    """Enter an archived document in the minute book under the next number, keeping its PDF."""
+    unit.take_number(_LOCK_SERIES)
+    session, number = unit.session, unit.take_number(queries.SERIES)
+    session.flush()
+    session.expire_all()
+    last = queries.find_last_seal(session)
+    title = meeting.title
+    if document.kind is SealKind.ERRATUM:
+        title = _("Erratum: {title}", title=title)
+    elif version > 1:
+        title = _("{title} (version {number})", title=title, number=version)
+    content = _build_base_content(unit, meeting, document.kind, last) | {
+        "number": number,
+        "title": title,
+        "sealed_on": today.isoformat(),
+        "pdf": document.pdf_digest,
+        "quotes": _build_quotes(document, queries.find_last_signed_document(session)),
+    }
+    previous, text = last.fingerprint if last else "", to_canonical_json(content)
+    return unit.add(
+        Seal(
+            number=number,
+            meeting_id=meeting.id,
+            kind=document.kind,
+            title=title,
+            content=text,
+            previous=previous,
+            fingerprint=compute_chain_fingerprint(previous, text),
+            pdf_digest=document.pdf_digest,
+            sealed_at=unit.now,
+        )
+    )
+
+
+def _build_base_content(
+    unit: WriteUnit, meeting: Meeting, kind: SealKind, last: Seal | SignedDocument | None
+) -> dict[str, Any]:
+    return {
+        "format": CONTENT_FORMAT,
+        "kind": kind.value,
+        "meeting_id": meeting.id,
+        "reference": meeting.reference,
+        "association": association_queries.load_association_detail(unit.session).name,
+        "previous_pdf": last.pdf_digest if last else "",
+    }
+
+
+def _build_quotes(*documents: Seal | SignedDocument | None) -> dict[str, str]:
+    return {document.fingerprint: document.pdf_digest for document in documents if document is not None}
