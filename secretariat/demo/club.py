@@ -277,6 +277,8 @@ class _ClubBuilder:
         """Hold last year's general assembly with its minutes, and prepare the next one."""
         app = self.app
         for rule in iter_customary_statutes(SINCE_ALWAYS):
+            if rule.name == "minutes_approved":  # rare in a club
+                continue
             if rule.meeting_kind is MeetingKind.ORDINARY and "remote" not in rule.name:
                 app.association.set_statute(rule)
         quorum = SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/4")

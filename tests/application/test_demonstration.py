@@ -198,15 +198,10 @@ def test_last_years_assembly_was_really_held(shown: Application) -> None:
 def test_minutes_go_through_every_step_to_the_register(shown: Application) -> None:
     states = {row.reference: row.minutes_state for row in shown.meetings.meetings() if row.is_past}
     assert states.pop("2026-AGO-01") is MinutesState.SEALED
-    assert {states.pop(reference) for reference in [*states] if "-COM-" in reference} == {MinutesState.SIGNED}
-    assert [states[reference] for reference in sorted(states)] == [
-        *[MinutesState.APPROVED] * 8,  # from before the register
-        MinutesState.SEALED,
-        MinutesState.SEALED,
-        MinutesState.APPROVED,
-        MinutesState.DRAFT,
-    ]
-    assert len(shown.minute_book.entries()) == 3
+    commissions = [states.pop(reference) for reference in [*states] if "-COM-" in reference]
+    assert set(commissions) == {MinutesState.SEALED}
+    assert [states[reference] for reference in sorted(states)] == [*[MinutesState.SEALED] * 11, MinutesState.DRAFT]
+    assert len(shown.minute_book.entries()) == 12 + len(commissions)
     assert shown.minute_book.verify() is None
 
 

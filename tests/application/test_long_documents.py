@@ -138,7 +138,7 @@ def test_the_minutes_print_a_resolution_of_three_pages_whole(app: Application, c
         assert position > reached, line
         reached = position
     assert sum("Les dispositions numéro" in page for page in pages) >= 3
-    assert all(signed.fingerprint in page.replace(" ", "") for page in pages)
+    assert [page for page in pages if signed.fingerprint in page.replace(" ", "")] == pages[-1:]
     assert "Résolution adoptée" in whole[reached:]
     # Nobody signs a page that holds the signatures alone.
     assert all("Fait le " in page for page in pages if "Secrétaire de séance" in page)

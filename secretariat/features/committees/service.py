@@ -326,7 +326,7 @@ class CommitteesService(BaseService):
                     N_("This mandate cannot be deleted, because somebody took over the seat of {person}."),
                     person=person.name,
                 )
-            used = N_("{person} was elected at a meeting, so the mandate cannot be deleted. End it instead.")
+            used = N_("{person} was elected at a meeting. If this is a mistake, correct the election in its minutes.")
             unit.delete(mandate, while_used=CommitteeInUseError(used, person=person.name))
 
     def committee_details(self, on: date | None = None, assembly_on: date | None = None) -> tuple[CommitteeDetail, ...]:

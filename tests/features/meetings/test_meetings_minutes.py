@@ -79,10 +79,9 @@ def test_minutes_follow_their_steps_and_are_locked_once_signed(app: Application,
     with pytest.raises(MeetingStateError, match="pas encore eu lieu"):
         app.minute_book.finish(meeting)
     clock.instant += timedelta(days=30)
-    for step in (lambda: app.minute_book.finish(meeting), lambda: app.minute_book.approve(meeting)):
-        assert_undoable(app, step)
-        with pytest.raises(MinutesLockedError):
-            save(app, meeting, "Trop tard", version)
+    app.minute_book.finish(meeting)
+    with pytest.raises(MinutesLockedError):
+        save(app, meeting, "Trop tard", version)
 
 
 def test_the_printed_minutes_hold_text_attendance_quorum_and_signatures(app: Application, tmp_path: Path) -> None:

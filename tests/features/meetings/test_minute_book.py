@@ -177,10 +177,10 @@ def test_undo_never_takes_a_seal_back_nor_what_led_to_it(app: Application, clock
             "ne correspond plus à son code",
         ),
         (
-            "UPDATE signed_paper SET content = replace(content, 'Budget', 'Budgey') WHERE kind = 'minutes'",
+            "UPDATE signed_paper SET content = replace(content, 'Budget', 'Budgey') WHERE after_seal = 0",
             "ne correspond plus à son code",
         ),
-        ("UPDATE signed_paper SET signed_on = '2027-06-30' WHERE kind = 'minutes'", "sa date"),
+        ("UPDATE signed_paper SET signed_on = '2027-06-30' WHERE after_seal = 0", "sa date"),
         ("DELETE FROM signed_paper WHERE after_seal = 1", "un document qui a été modifié ou supprimé"),
         (
             "UPDATE seal SET fingerprint = 'x' || substr(fingerprint, 2) WHERE number = 1",

@@ -204,13 +204,10 @@ def test_a_correction_is_discarded_or_becomes_the_next_version(
         assert page.minutes.text.isReadOnly() is is_locked
     assert len(asked) == 1
     assert not page.minutes.detached_strip.isVisible()
-    page.grab().save("/tmp/fin/s1.png")
     header.finish.click()
     settle()
-    dialog(FinishDialog).grab().save("/tmp/fin/s2.png")
     dialog(FinishDialog).submit()
     settle()
-    page.grab().save("/tmp/fin/s3.png")
     assert panel.buttons["document 1"].text() == "Version 2 du 17 juin 2027"
     assert app.meetings.minutes(meeting).body.count("Fait ") == 1
     assert app.minute_book.verify() is None

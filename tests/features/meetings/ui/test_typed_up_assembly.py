@@ -142,7 +142,6 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     view.workflow.finish()
     wait()
     signing = dialog(FinishDialog)
-    signing.held.setChecked(True)
     signing.submit_button.click()
     wait()
 

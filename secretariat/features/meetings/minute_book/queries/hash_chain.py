@@ -27,7 +27,7 @@ def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[Cha
     """Load the hash chains to verify, as ``(seals by number, signed documents in signing order)``."""
     zone = ZoneInfo(association_queries.load_time_zone(session))
     last_digests: dict[int, str] = {}
-    for model in (Seal, SignedDocument):
+    for model in (SignedDocument, Seal):
         versions = select(model.meeting_id, model.pdf_digest).where(model.kind != SealKind.ERRATUM)
         last_digests |= dict(session.execute(versions.order_by(model.id)).all())
 
