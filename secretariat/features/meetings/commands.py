@@ -128,7 +128,10 @@ class SaveDocument:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordPresence:
-    """Record the attendance of a party or, without ``party_id``, of a guest known only by name."""
+    """Record the attendance of a party or, without ``party_id``, of a guest known only by name.
+
+    Marking a party as represented records a proxy to ``holder_id``, which counts only if it is valid.
+    """
 
     meeting_id: int
     presence: AttendanceStatus
@@ -136,14 +139,14 @@ class RecordPresence:
     name: str = ""
     organisation: str = ""
     title: str = ""
-    represented_by: str = ""
+    holder_id: int | None = None
     attendance_id: int | None = None
 
     def __post_init__(self) -> None:
         if self.party_id is None and not self.name.strip():
             raise ValidationError({"name": UserError(N_("Enter the name of the person who attended."))})
-        if self.presence is AttendanceStatus.REPRESENTED and not self.represented_by.strip():
-            raise ValidationError({"represented_by": UserError(N_("Specify who represents this member."))})
+        if self.presence is AttendanceStatus.REPRESENTED and None in (self.party_id, self.holder_id):
+            raise ValidationError({"holder_id": UserError(N_("Specify who represents this member."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -61,6 +61,10 @@ class Meeting(Record):
     quorum_counts_voters_only: Mapped[bool] = mapped_column(default=False)
     # Likewise for migration 0032: before it, a proxy counted even if its holder, attending by video, did not.
     quorum_counts_proxies_apart: Mapped[bool] = mapped_column(default=False)
+    # Likewise for migration 0044: minutes typed up and finished before it count whoever is listed as represented.
+    quorum_counts_list_only: Mapped[bool] = mapped_column(default=False)
+    counts_video: Mapped[bool | None] = mapped_column(default=None)  # the chair's decision, under silent statutes
+    went_ahead: Mapped[bool] = mapped_column(default=False)  # stated afterwards, about a missed quorum
 
 
 class MeetingAgendaItem(Record):
@@ -128,7 +132,7 @@ class RollLine(Record):
 
 
 class Attendance(Record):
-    """Store how one party or guest attended a meeting."""
+    """Store how one party or guest attended a meeting. Who is represented, and by whom, follows from the proxies."""
 
     __tablename__ = "attendance"
 

@@ -14,6 +14,7 @@ from secretariat.features.association.rows import AssociationDetail, SignatoryRo
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
+from secretariat.features.meetings.proxies.rules import EvaluatedProxy
 from secretariat.features.meetings.rules import (
     AssemblyPart,
     AttendanceStatus,
@@ -390,6 +391,7 @@ class MeetingAttendanceRow:
     represented_by: str
     votes: int
     no_vote_reason: str = ""  # Empty for a voter or a guest.
+    proxy: EvaluatedProxy | None = None  # The one that this member gave, if the list is ticked by hand.
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -12,9 +12,10 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
+from secretariat.core.questions import answering
 from secretariat.features.association.models import StatuteParameter
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.commands import RecordPresence
+from secretariat.features.meetings.commands import RecordPresence, SaveMinutes
 from secretariat.features.meetings.dashboard import load_assembly_figure
 from secretariat.features.meetings.live_meeting.commands import (
     CorrectRoll,
@@ -23,9 +24,10 @@ from secretariat.features.meetings.live_meeting.commands import (
     OpenLiveMeeting,
 )
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models import Attendance, Meeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.proxies.rules import ProxyStatus
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError
 from tests.helpers.meetings import generate_minutes
@@ -55,6 +57,22 @@ class Assembly:
         self.wait()
         for name in names:
             self.app.live_meeting.check_in(MeetingCheckIn(meeting_id=self.id, party_id=self.members[name], mode=mode))
+
+    def tick(self, name: str, presence: AttendanceStatus = AttendanceStatus.PRESENT, holder: str = "") -> None:
+        self.clock.instant = max(self.clock.instant, EVENING + timedelta(days=7))
+        party_id = self.members[name]
+        self.app.meetings.record_presences(
+            [party_id],
+            RecordPresence(
+                meeting_id=self.id, party_id=party_id, presence=presence, holder_id=self.members.get(holder)
+            ),
+        )
+
+    def read(self) -> str:
+        return " ".join(generate_minutes(self.app, self.id).split())
+
+    def list_gaps(self) -> str:
+        return " ".join(check.text for check in self.app.minutes.checks(self.id) if not check.is_met)
 
     def leave(self, name: str) -> None:
         self.wait()
@@ -126,11 +144,13 @@ def test_an_attendance_list_is_counted_like_the_check_ins(app: Application, asse
     for name, presence, holder in (
         ("Abeille", AttendanceStatus.REMOTE, ""),
         ("Tramontane", AttendanceStatus.PRESENT, ""),
-        ("Perdue", AttendanceStatus.REPRESENTED, "Claire Aubert"),
+        ("Perdue", AttendanceStatus.REPRESENTED, "Abeille"),
     ):
         party_id = assembly.members[name]
         app.meetings.record_presence(
-            RecordPresence(meeting_id=assembly.id, party_id=party_id, presence=presence, represented_by=holder)
+            RecordPresence(
+                meeting_id=assembly.id, party_id=party_id, presence=presence, holder_id=assembly.members.get(holder)
+            )
         )
     minutes = " ".join(generate_minutes(app, assembly.id).split())
     assert "1 présent ou représenté sur 5" in minutes
@@ -138,13 +158,103 @@ def test_an_attendance_list_is_counted_like_the_check_ins(app: Application, asse
     assert app.meetings.quorum(assembly.id).counted == 1
 
 
-def test_silent_statutes_count_members_on_video_under_a_caution(app: Application, assembly: Assembly) -> None:
+@pytest.mark.parametrize("is_live", [True, False])
+@pytest.mark.parametrize(("counts", "verdict"), [(True, "quorum est atteint : 3"), (False, "pas atteint")])
+def test_the_chair_decides_on_video_under_silent_statutes(
+    app: Application, assembly: Assembly, is_live: bool, counts: bool, verdict: str
+) -> None:
     forget_rules(app, "remote_allowed", "quorum_counts_remote")
     assembly.give_proxy("Perdue", "Abeille")
-    assembly.arrive("Abeille", "Tramontane", mode=REMOTE)
+    with answering(lambda _question: counts):
+        if is_live:
+            assembly.arrive("Abeille", mode=REMOTE)
+            assembly.arrive("Tramontane")
+            assembly.open()
+        else:
+            assembly.tick("Abeille", AttendanceStatus.REMOTE)
+            assembly.tick("Tramontane")
+            app.meetings.settle_quorum(assembly.id)
+    minutes = assembly.read()
+    assert "de 3 avec les membres en visio et de 1 sans eux" in minutes
+    assert ("en visio comptent" in minutes) is counts
+    assert verdict in minutes
+
+
+def test_void_proxies_count_only_once_overruled(app: Application, assembly: Assembly) -> None:
+    assembly.set_rules(max_proxies=1, proxies_days=2)
+    assembly.give_proxy("Perdue", "Abeille")
+    assembly.tick("Abeille")
+    assembly.tick("Tramontane", AttendanceStatus.REPRESENTED, "Abeille")
+    assembly.tick("Doyenne", AttendanceStatus.REPRESENTED, "Perdue")
+    rows = app.proxies.detail(assembly.id).rows
+    assert [row.standing for row in rows] == [ProxyStatus.COUNTS, ProxyStatus.UNUSED, ProxyStatus.HOLDER_ABSENT]
+    assert app.meetings.quorum(assembly.id).counted == 2
+    assert assembly.list_gaps().count("pouvoir non compté") == 2
+    for row in rows[1:]:
+        app.proxies.overrule(row.id)
+    minutes = assembly.read()
+    assert "quorum est atteint : 4" in minutes
+    assert minutes.count("malgré une irrégularité") == 2
+
+
+def test_an_overruled_proxy_still_needs_its_holder_in_the_sitting(app: Application, assembly: Assembly) -> None:
+    assembly.set_rules(max_proxies=1)
+    assembly.give_proxy("Perdue", "Abeille")
+    assembly.give_proxy("Doyenne", "Abeille")
+    app.proxies.overrule(app.proxies.detail(assembly.id).rows[1].id)
+    assembly.arrive("Abeille")
+    assembly.open()
     assert assembly.count() == 3
-    assembly.open("Tous acceptent la visio")
-    assert "en comptant les membres en visio. Motif : Tous acceptent la visio." in assembly.close_and_read()
+    assembly.leave("Abeille")
+    assert assembly.count() == 0
+    assert "malgré une irrégularité" in assembly.close_and_read()
+
+
+def test_a_missed_quorum_is_asked_about_and_typed_proxies_carry_over(app: Application, assembly: Assembly) -> None:
+    assembly.tick("Abeille")
+    assembly.tick("Perdue", AttendanceStatus.REPRESENTED, "Abeille")
+    assert "quand même" not in assembly.read()
+    assert "report ou le maintien" in assembly.list_gaps()
+    with answering(lambda _question: True):
+        assert not app.meetings.settle_quorum(assembly.id)
+    assert "se tient quand même" in assembly.read()
+    assert app.meetings.settle_quorum(assembly.id)
+    assembly.id = app.planning.call_second_meeting(
+        CallSecondMeeting(meeting_id=assembly.id, held_on=HELD_ON + timedelta(days=40))
+    )
+    assembly.clock.instant += timedelta(days=40)
+    assembly.tick("Abeille")
+    assert "Au total, 2 membres sont présents ou représentés" in assembly.read()
+
+
+def test_a_secretary_counted_absent_is_flagged(app: Application, assembly: Assembly) -> None:
+    assembly.tick("Abeille")
+    app.meetings.save_minutes(
+        SaveMinutes(meeting_id=assembly.id, body="", chaired_by="Claire Aubert", secretary="M. Karim Khelifi")
+    )
+    gaps = assembly.list_gaps()
+    assert "présence de M. Karim Khelifi" in gaps
+    assert "Claire" not in gaps
+
+
+def test_an_old_finished_list_keeps_its_count_until_it_is_corrected(app: Application, assembly: Assembly) -> None:
+    assembly.tick("Abeille")
+    with app.store.write("Migration") as unit:
+        unit.get(Meeting, assembly.id).quorum_counts_list_only = True
+        unit.add(
+            Attendance(
+                meeting_id=assembly.id,
+                party_id=assembly.members["Perdue"],
+                name="Perdue",
+                presence=AttendanceStatus.REPRESENTED,
+                represented_by="Bruno Bar",
+            )
+        )
+    assert app.meetings.quorum(assembly.id).counted == 2
+    assembly.tick("Doyenne", AttendanceStatus.EXCUSED)
+    assert app.meetings.quorum(assembly.id).counted == 1
+    app.proxies.overrule(app.proxies.detail(assembly.id).rows[0].id)
+    assert "Bruno Bar détient le pouvoir" in assembly.read()
 
 
 def test_a_meeting_opened_by_an_earlier_version_keeps_its_count(app: Application, assembly: Assembly) -> None:

@@ -9,12 +9,13 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.i18n import get_language, set_language
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.questions import answering
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
 from secretariat.features.ledger.rules import PaymentMethod
-from secretariat.features.meetings.commands import CompleteSender, SaveMeeting
+from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.planning.rules import compute_agenda_years
-from secretariat.features.meetings.rules import RollEntry
+from secretariat.features.meetings.rules import AttendanceStatus, RollEntry
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rules.questions import list_questions
 from secretariat.features.meetings.text import format_reasons
@@ -121,7 +122,19 @@ def test_guardian_is_named_on_the_papers_and_holds_no_proxy(app: Application, fa
     assert (snapshot.votes, dict(snapshot.all_represented)) == (2, {})
     details = {row.name: row.detail for row in app.minutes.attendance_sheet(meeting_id).rows}
     assert details["Hugo Chevalier"] == REPRESENTED
-    assert f"Hugo Chevalier ({REPRESENTED})" in app.minutes.rendered_minutes(meeting_id)
+    minutes = app.minutes.rendered_minutes(meeting_id)
+    assert "un mineur représenté par son responsable légal" in minutes
+    assert "Hugo" not in minutes
+
+
+@pytest.mark.parametrize("accepts", [True, False])
+def test_ticking_a_parent_offers_the_children(app: Application, families: Families, accepts: bool) -> None:
+    meeting_id = plan_assembly(app)
+    command = RecordPresence(meeting_id=meeting_id, party_id=families.mother, presence=AttendanceStatus.PRESENT)
+    with answering(lambda _question: accepts):
+        app.meetings.record_presences([families.mother], command)
+    ticked = {row.party_id for row in app.meetings.attendance(meeting_id) if row.presence}
+    assert ticked - {families.mother} == ({families.hugo} if accepts else set())
 
 
 def test_minor_without_a_guardian_is_pointed_out_and_keeps_the_vote(app: Application, families: Families) -> None:

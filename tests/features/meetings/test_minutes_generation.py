@@ -86,12 +86,15 @@ def test_an_assembly_whose_attendance_was_typed_is_told_in_figures(app: Applicat
     sample = prepare(app)
     for name, presence, holder in (
         ("Abeille", AttendanceStatus.PRESENT, ""),
-        ("Tramontane", AttendanceStatus.REPRESENTED, "Claire Aubert"),
+        ("Tramontane", AttendanceStatus.REPRESENTED, "Abeille"),
         ("Doyenne", AttendanceStatus.EXCUSED, ""),
     ):
         app.meetings.record_presence(
             RecordPresence(
-                meeting_id=sample.meeting_id, party_id=sample.members[name], presence=presence, represented_by=holder
+                meeting_id=sample.meeting_id,
+                party_id=sample.members[name],
+                presence=presence,
+                holder_id=sample.members.get(holder),
             )
         )
     app.meetings.save_minutes(
@@ -103,7 +106,7 @@ def test_an_assembly_whose_attendance_was_typed_is_told_in_figures(app: Applicat
         "Lieu : Amphi Cassin, 2, allée des Tilleuls, Clermont-Ferrand, et en visioconférence",
         "La séance est présidée par Mme Claire Aubert. M. Karim Khelifi assure le secrétariat de séance.",
         "un membre présent, un représenté, un excusé et 2 absents.",
-        "Mme Claire Aubert détient le pouvoir de Tramontane (M. Karim Khelifi)",
+        "(Mme Claire Aubert) détient le pouvoir de Tramontane (M. Karim Khelifi)",
         "2. Comptes 2026 et quitus",
     ):
         assert phrase in text, f"{phrase}\n\n{text}"

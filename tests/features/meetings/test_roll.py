@@ -88,17 +88,22 @@ def test_presences_are_recorded_changed_and_taken_away(app: Application) -> None
     sample = prepare(app)
     meeting, abeille = sample.meeting_id, sample.members["Abeille"]
 
-    def record(presence: AttendanceStatus, **changes: str) -> int:
+    def record(presence: AttendanceStatus, holder_id: int | None = None) -> int:
         return app.meetings.record_presence(
-            RecordPresence(meeting_id=meeting, party_id=abeille, presence=presence, **changes)
+            RecordPresence(meeting_id=meeting, party_id=abeille, presence=presence, holder_id=holder_id)
         )
 
     assert_undoable(app, lambda: record(AttendanceStatus.PRESENT))
-    line = assert_undoable(app, lambda: record(AttendanceStatus.REPRESENTED, represented_by="Tramontane"))
+    holder = sample.members["Tramontane"]
+    holder_line = app.meetings.record_presence(
+        RecordPresence(meeting_id=meeting, party_id=holder, presence=AttendanceStatus.PRESENT)
+    )
+    line = assert_undoable(app, lambda: record(AttendanceStatus.REPRESENTED, holder))
     row = next(row for row in app.meetings.attendance(meeting) if row.party_id == abeille)
     assert (row.presence, row.represented_by, row.votes) == (AttendanceStatus.REPRESENTED, "Tramontane", 1)
     assert app.meetings.detail(meeting).presences[AttendanceStatus.REPRESENTED] == 1
     assert_undoable(app, lambda: app.meetings.remove_presence(line))
+    app.meetings.remove_presence(holder_line)
     assert all(row.presence is None for row in app.meetings.attendance(meeting))
 
 

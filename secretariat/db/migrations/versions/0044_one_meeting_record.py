@@ -3,12 +3,15 @@
 import json
 from collections import Counter
 from collections.abc import Iterator
+from datetime import UTC, datetime, time, timedelta
 from typing import Any
 
 import sqlalchemy as sa
 from alembic import op
 
 from secretariat.core.i18n import _
+from secretariat.core.text_normalization import name_key
+from secretariat.db.column_types import UtcDateTime
 
 revision = "0044"
 down_revision = "0043"
@@ -17,6 +20,7 @@ down_revision = "0043"
 def upgrade() -> None:
     _share_resolution_texts()
     _end_undo_of_signatures()
+    _record_listed_proxies()
     _convert_votes_between_texts()
 
 
@@ -132,3 +136,76 @@ def _end_undo_of_signatures() -> None:
         "UPDATE journal_entry SET is_undoable = FALSE WHERE id IN"
         " (SELECT entry_id FROM journal_change WHERE table_name IN ('signed_paper', 'seal'))"
     )
+
+
+def _record_listed_proxies() -> None:
+    """Turn the holders typed in attendance lists into proxies, except where finished minutes cover the list."""
+    op.add_column("proxy", sa.Column("overruled_at", UtcDateTime()))
+    op.add_column("meeting", sa.Column("counts_video", sa.Boolean()))
+    for name in ("quorum_counts_list_only", "went_ahead"):
+        op.add_column("meeting", sa.Column(name, sa.Boolean(), nullable=False, server_default=sa.false()))
+    is_listed = (
+        "meeting.id NOT IN (SELECT meeting_id FROM minutes WHERE is_short) AND meeting.id NOT IN (SELECT meeting_id"
+        " FROM sitting WHERE opened_at IS NOT NULL AND meeting_id IN (SELECT meeting_id FROM movement))"
+    )
+    op.execute(
+        "UPDATE meeting SET quorum_counts_list_only = TRUE"
+        f" WHERE minutes_state IN ('signed', 'approved', 'sealed') AND {is_listed}"
+    )
+    query = sa.text(
+        "SELECT meeting_id, party_id, represented_by, held_on, proxies_due_on, statutes FROM attendance"
+        " JOIN meeting ON meeting.id = meeting_id WHERE presence = 'represented' AND party_id IS NOT NULL"
+        f" AND NOT quorum_counts_list_only AND {is_listed} ORDER BY attendance.id"
+    )
+    rows = op.get_bind().execute(query.columns(held_on=sa.Date, proxies_due_on=sa.Date)).all()
+    for row in rows:
+        _add_listed_proxy(row)
+    if rows:
+        op.execute(
+            "UPDATE journal_entry SET is_undoable = FALSE WHERE id IN (SELECT entry_id FROM journal_change"
+            " WHERE table_name IN ('attendance', 'proxy'))"
+        )
+
+
+def _add_listed_proxy(row: Any) -> None:
+    """Record a typed proxy as received just before any deadline, in place of one to another holder."""
+    connection = op.get_bind()
+    holder_id = _find_typed_holder(row.meeting_id, row.represented_by)
+    due_on = row.proxies_due_on or row.held_on - timedelta(
+        days=json.loads(row.statutes or "{}").get("proxies_days") or 0
+    )
+    given = "meeting_id = :meeting AND giver_id = :giver AND withdrawn_at IS NULL"
+    values = {"meeting": row.meeting_id, "giver": row.party_id}
+    recorded = connection.scalars(sa.text(f"SELECT holder_id FROM proxy WHERE {given}"), values).all()
+    if recorded and (holder_id in recorded if holder_id else any(recorded)):
+        return
+    # The last action dates the file: a proxy for a coming meeting cannot have been received later.
+    last_at = connection.scalar(
+        sa.select(sa.func.max(sa.column("at", UtcDateTime()))).select_from(sa.table("journal_entry"))
+    )
+    before_deadline = datetime.combine(due_on - timedelta(days=1), time(12), UTC)
+    at = sa.bindparam("at", min(before_deadline, last_at or before_deadline), type_=UtcDateTime())
+    connection.execute(sa.text(f"UPDATE proxy SET withdrawn_at = :at WHERE {given}").bindparams(at), values)
+    insert = sa.text(
+        "INSERT INTO proxy (version, meeting_id, giver_id, holder_id, holder_name, received_at, is_given_in_session,"
+        " may_be_passed_on, instructions, withdrawal_reason)"
+        " VALUES (1, :meeting, :giver, :holder, :name, :at, FALSE, FALSE, '{}', '')"
+    )
+    connection.execute(
+        insert.bindparams(at), {**values, "holder": holder_id, "name": "" if holder_id else row.represented_by}
+    )
+
+
+def _find_typed_holder(meeting_id: int, typed: str) -> int | None:
+    """Find the only party with a name: among the attendees, else their representatives, else all members."""
+    attendees = "FROM attendance WHERE meeting_id = :meeting AND presence IN ('present', 'remote')"
+    for query in (
+        f"SELECT party_id, name {attendees}",
+        f"SELECT party_id, organisation {attendees}",
+        "SELECT id, name FROM party WHERE id IN (SELECT party_id FROM membership)",
+    ):
+        rows = op.get_bind().execute(sa.text(query), {"meeting": meeting_id})
+        matches: set[int | None] = {party_id for party_id, name in rows if name_key(name) == name_key(typed)}
+        if matches:
+            return matches.pop() if len(matches) == 1 else None
+    return None

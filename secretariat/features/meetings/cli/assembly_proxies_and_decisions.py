@@ -118,7 +118,7 @@ def list_proxies(context: CommandContext, arguments: Any) -> None:
                 row.giver,
                 row.holder or _("blank"),
                 format_short_date(row.dated_on) if row.dated_on else "",
-                _(row.standing.label),
+                _("Counted anyway") if row.waived else _(row.standing.label),
             )
             for row in overview.rows
         ],

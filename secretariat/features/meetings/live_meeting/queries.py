@@ -200,7 +200,7 @@ def find_last_movement_time(session: Session, meeting_id: int) -> datetime | Non
 
 def find_president_id(session: Session, meeting: Meeting, live_meeting: LiveMeeting | None) -> int | None:
     """Return the party that receives blank proxies: the chair at the opening, else the president."""
-    if live_meeting is not None:
+    if live_meeting is not None and (live_meeting.opened_at or live_meeting.president_id or live_meeting.chair_id):
         return live_meeting.president_id or live_meeting.chair_id
     chairs = (MandateFunction.PRESIDENT, MandateFunction.CO_PRESIDENT)
     presidents = [

@@ -111,6 +111,11 @@ class LiveMeetingDetail:
     opening_reason: str = ""
     no_quorum_reason: str = ""
 
+    @property
+    def has_check_ins(self) -> bool:
+        """Return whether the attendance is that of the sitting, rather than a list of ticks."""
+        return self.opened_at is not None and bool(self.movements)
+
     def with_roll_at(self, at: datetime) -> LiveMeetingDetail:
         """Return the detail with the roll fixed as it stood at a given time."""
         roll = next((roll for roll in self.former_rolls if at < roll.until), self)
@@ -144,7 +149,7 @@ class LiveMeetingDetail:
     def secretary(self) -> str:
         return self.officers[-1].secretary
 
-    def snapshot(self, at: datetime | None = None) -> PresenceSnapshot:
+    def snapshot(self, at: datetime | None = None, *, is_over: bool = False) -> PresenceSnapshot:
         """Compute the attendees, proxies and quorum at ``at`` (default ``now``), capped at the closing."""
         when = at or self.now
         if self.closed_at is not None:
@@ -165,6 +170,7 @@ class LiveMeetingDetail:
             advance=self.advance,
             non_voter_ids=roll.non_voter_ids,
             non_voting_giver_ids=roll.non_voting_giver_ids,
+            is_over=is_over,
         )
         if snapshot.quorum.is_reached:
             return snapshot

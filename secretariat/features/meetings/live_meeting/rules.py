@@ -101,7 +101,8 @@ class QuorumCount:
 
     ``advance`` counts the absent advance voters, if the statutes include them. ``represented`` leaves out the proxies
     of holders who do not count. ``is_in_doubt`` if the quorum is reached only with members on video, on whom the
-    statutes are silent. ``reason`` says why the chair lets votes go on without a quorum.
+    statutes are silent and the chair has not decided. Under such statutes, ``video_counts`` is the count with and
+    without them, if any attend. ``reason`` says why the chair lets votes go on without a quorum.
     """
 
     base: int
@@ -115,6 +116,7 @@ class QuorumCount:
     counts_remote: bool = True
     counts_represented: bool = True
     is_in_doubt: bool = False
+    video_counts: tuple[int, int] | None = None
     reason: str = ""
 
     @property
@@ -155,9 +157,9 @@ def count_quorum(
     held_on_video = 0 if figures.counts_proxies_apart else weigh(id_ for id_ in givers if holders[id_] in on_video)
     held_in_room = weigh(givers) - held_on_video
     certain = room + in_advance + (held_in_room if figures.counts_represented else 0)
-    counted = certain
-    if figures.counts_remote:
-        counted += remote + (held_on_video if figures.counts_represented else 0)
+    with_video = certain + remote + (held_on_video if figures.counts_represented else 0)
+    counted = with_video if figures.counts_remote else certain
+    is_up_to_chair = figures.is_remote_assumed and with_video > certain
     return QuorumCount(
         base=figures.base,
         threshold=figures.threshold,
@@ -169,7 +171,8 @@ def count_quorum(
         advance=in_advance,
         counts_remote=figures.counts_remote,
         counts_represented=figures.counts_represented,
-        is_in_doubt=figures.is_remote_assumed and certain < (figures.threshold or 0) <= counted,
+        video_counts=(with_video, certain) if is_up_to_chair else None,
+        is_in_doubt=is_up_to_chair and figures.video_decision is None and certain < (figures.threshold or 0) <= counted,
     )
 
 
@@ -260,6 +263,7 @@ def compute_presence_snapshot(
     advance: Collection[int] = (),
     non_voter_ids: Collection[int] = (),
     non_voting_giver_ids: Collection[int] = (),
+    is_over: bool = False,
 ) -> PresenceSnapshot:
     """Compute the attendees, valid proxies and quorum of a meeting at a given time.
 
@@ -285,6 +289,7 @@ def compute_presence_snapshot(
             due_at=proxies_due_at,
             opened_at=opened_at,
             non_voting_giver_ids=non_voting_giver_ids,
+            is_over=is_over,
         ),
         at,
     )

@@ -23,7 +23,7 @@ class Proxy(Record):
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
     giver_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
     holder_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
-    holder_name: Mapped[str] = mapped_column(default="")  # someone outside the roll, where the statutes allow it
+    holder_name: Mapped[str] = mapped_column(default="")  # typed in an earlier version, and matching nobody
     dated_on: Mapped[date | None] = mapped_column(default=None)
     received_at: Mapped[datetime] = mapped_column(UtcDateTime)
     is_given_in_session: Mapped[bool] = mapped_column(default=False)
@@ -31,6 +31,7 @@ class Proxy(Record):
     instructions: Mapped[dict[str, Any]] = mapped_column(Json, default=dict)  # resolution number → choice
     withdrawn_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
     withdrawal_reason: Mapped[str] = mapped_column(default="")
+    overruled_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)  # counts from then on, though void
 
 
 class ProxyAssignment(Record):

@@ -26,6 +26,7 @@ class ProxyRow:
     received_at: datetime
     is_given_in_session: bool
     standing: ProxyStatus
+    waived: ProxyStatus | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -29,6 +29,7 @@ class ProxyStatus(TextChoices):
     CONTRADICTED = "contradicted", N_("void: two proxies have the same date")
     BLANK_VOID = "blank_void", N_("void: no holder is named")
     HOLDER_REFUSED = "holder_refused", N_("the holder is not on the electoral roll")
+    HOLDER_ABSENT = "holder_absent", N_("the holder is absent")
     LATE = "late", N_("received after the deadline")
     WITHDRAWN = "withdrawn", N_("withdrawn")
 
@@ -38,6 +39,17 @@ ASSIGNABLE_STATUSES = frozenset({ProxyStatus.IN_POT, ProxyStatus.TO_REASSIGN})
 """Statuses of the proxies that may still be assigned to a holder."""
 VALID_PROXY_STATUSES = frozenset({ProxyStatus.COUNTS, ProxyStatus.EXPECTED, ProxyStatus.SUSPENDED})
 """Statuses of the proxies that carry a vote, or will once their holder is present."""
+WAIVABLE_DEFECTS = {
+    ProxyStatus.TO_REASSIGN: N_("the holder already has the maximum number of proxies"),
+    ProxyStatus.UNUSED: N_("the holder already has the maximum number of proxies"),
+    ProxyStatus.HOLDER_REFUSED: ProxyStatus.HOLDER_REFUSED.label,
+    ProxyStatus.HOLDER_ABSENT: ProxyStatus.HOLDER_ABSENT.label,
+    ProxyStatus.LATE: ProxyStatus.LATE.label,
+}
+"""Statuses that the secretary may overrule, with the defect that the minutes then state."""
+MOOT_STATUSES = frozenset({ProxyStatus.FALLEN, ProxyStatus.REPLACED, ProxyStatus.WITHDRAWN})
+"""Statuses of the proxies that their giver no longer relies on."""
+VOID_STATUSES = frozenset(ProxyStatus) - VALID_PROXY_STATUSES - MOOT_STATUSES
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -60,6 +72,8 @@ class ReceivedProxy:
     is_given_in_session: bool = False
     may_be_passed_on: bool = False
     withdrawn_at: datetime | None = None
+    overruled_at: datetime | None = None
+    holder_name: str = ""
     assignments: tuple[ProxyHolderChange, ...] = ()
 
     @property
@@ -94,12 +108,13 @@ class PresenceInterval:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EvaluatedProxy:
-    """Hold the status of a proxy and its effective holder."""
+    """Hold the status of a proxy and its effective holder; ``waived`` is the status that was overruled."""
 
     proxy_id: int
     giver_id: int
     holder_id: int | None
     standing: ProxyStatus
+    waived: ProxyStatus | None = None
 
     @property
     def counts(self) -> bool:
@@ -112,6 +127,7 @@ class ProxyContext:
 
     ``president_id`` receives the blank proxies if the statutes say so. ``due_at`` is the deadline. ``stays`` maps party
     ids to their periods of presence. ``non_voting_giver_ids`` have no vote but may be represented for the quorum.
+    With ``is_over``, nobody else will arrive.
     """
 
     statutes: Statutes
@@ -121,6 +137,7 @@ class ProxyContext:
     due_at: datetime | None = None
     opened_at: datetime | None = None
     non_voting_giver_ids: Collection[int] = ()
+    is_over: bool = False
 
     def is_present(self, party_id: int, at: datetime) -> bool:
         return any(stay.covers(at) for stay in self.stays.get(party_id, ()))
@@ -137,17 +154,34 @@ def evaluate_proxies(
     statuses = _compute_initial_statuses(received, holders, context, at)
     _apply_subdelegation(received, holders, statuses, context, at)
     _apply_limits(received, holders, statuses, context, at)
+    overruled_ids = [proxy.id for proxy in received if proxy.overruled_at is not None and proxy.overruled_at <= at]
+    waived = _waive_defects(overruled_ids, statuses)
     _apply_presence(received, holders, statuses, context, at)
+    if context.is_over:
+        waived = _waive_defects(overruled_ids, statuses) | waived
     return tuple(
         EvaluatedProxy(
-            proxy_id=proxy.id, giver_id=proxy.giver_id, holder_id=holders[proxy.id], standing=statuses[proxy.id]
+            proxy_id=proxy.id,
+            giver_id=proxy.giver_id,
+            holder_id=holders[proxy.id],
+            standing=statuses[proxy.id],
+            waived=waived.get(proxy.id),
         )
         for proxy in received
     )
 
 
+def _waive_defects(proxy_ids: Iterable[int], statuses: dict[int, ProxyStatus]) -> dict[int, ProxyStatus]:
+    """Make overruled proxies count, and return their former statuses by id."""
+    waived = {id_: statuses[id_] for id_ in proxy_ids if statuses[id_] in WAIVABLE_DEFECTS}
+    statuses.update(dict.fromkeys(waived, ProxyStatus.COUNTS))
+    return waived
+
+
 def _find_holder(proxy: ReceivedProxy, context: ProxyContext, at: datetime) -> int | None:
     named = proxy.holder_at(at)
+    if named is None and proxy.holder_name:
+        return proxy.giver_id  # It is not blank, so it must not go to anybody else.
     if named is None and context.statutes.blank_proxies is BlankProxyPolicy.TO_PRESIDENT:
         return context.president_id
     return named
@@ -299,5 +333,7 @@ def _apply_presence(
             statuses[proxy.id] = ProxyStatus.LAPSED
         elif has_left and context.statutes.holder_leaves is HolderDeparturePolicy.PASS_ON:
             statuses[proxy.id] = ProxyStatus.TO_REASSIGN
+        elif context.is_over and not context.is_present(holder, at):
+            statuses[proxy.id] = ProxyStatus.HOLDER_ABSENT
         elif not context.is_present(holder, at):
             statuses[proxy.id] = ProxyStatus.SUSPENDED if has_left else ProxyStatus.EXPECTED

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from datetime import date, timedelta
 
 from sqlalchemy import and_, select
@@ -19,6 +20,8 @@ from secretariat.features.committees.queries.composition_and_vacancies import (
 from secretariat.features.committees.rows import CommitteeWarning, CommitteeWarningKind, MandateRow
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
+from secretariat.features.meetings.proxies.queries import load_proxy_records
+from secretariat.features.meetings.proxies.rules import MOOT_STATUSES
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.rows import AbsenceRow, MeetingAttendanceRow, RollDetail
 from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, Reason, RollEntry, find_guardian_note
@@ -26,7 +29,9 @@ from secretariat.features.meetings.text import format_reasons
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 
-def load_attendance_rows(session: Session, meeting: Meeting, roll: RollDetail) -> tuple[MeetingAttendanceRow, ...]:
+def load_attendance_rows(
+    session: Session, meeting: Meeting, roll: RollDetail, today: date
+) -> tuple[MeetingAttendanceRow, ...]:
     """Load the attendance of everyone on the roll, followed by other attendees and guests."""
     recorded: dict[int, Attendance] = {}
     guests: list[Attendance] = []
@@ -48,7 +53,34 @@ def load_attendance_rows(session: Session, meeting: Meeting, roll: RollDetail) -
                 sort_key=build_name_sort_key(attendance.name),
             )
         )
-    return tuple(rows)
+    return tuple(_add_proxies(session, meeting, rows, today))
+
+
+def _add_proxies(
+    session: Session, meeting: Meeting, rows: list[MeetingAttendanceRow], today: date
+) -> list[MeetingAttendanceRow]:
+    """Show each proxy on its giver's line, as the rules judge it now."""
+    # Imported here so that the committees' warnings do not load the votes.
+    from secretariat.features.meetings.queries.quorum import load_counting_detail, load_opening_snapshot
+
+    records = {record.id: record for record in load_proxy_records(session, meeting.id)}
+    if not records or (detail := load_counting_detail(session, meeting, today)).has_check_ins:
+        return rows
+    evaluated = load_opening_snapshot(session, meeting, detail).evaluated_proxies
+    proxies = {proxy.giver_id: proxy for proxy in evaluated if proxy.standing not in MOOT_STATUSES}
+    names = {elector.party_id: elector.name for elector in detail.electors}
+
+    def add_proxy(row: MeetingAttendanceRow) -> MeetingAttendanceRow:
+        proxy = proxies.get(row.party_id or 0)
+        if proxy is None or row.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE):
+            return row
+        away = AttendanceStatus.ABSENT if row.presence is AttendanceStatus.REPRESENTED else row.presence
+        holder = records[proxy.proxy_id].holder_name or names.get(proxy.holder_id or 0, row.represented_by)
+        return replace(
+            row, proxy=proxy, represented_by=holder, presence=AttendanceStatus.REPRESENTED if proxy.counts else away
+        )
+
+    return [add_proxy(row) for row in rows]
 
 
 def _build_roll_row(entry: RollEntry, attendance: Attendance | None, is_assembly: bool) -> MeetingAttendanceRow:

@@ -77,6 +77,8 @@ def load_roll_detail(session: Session, meeting: Meeting, statutes: Statutes, tod
         if meeting.quorum_counts_proxies_apart:
             counts_remote = quorum.counts_remote and not quorum.is_remote_assumed
             quorum = replace(quorum, counts_remote=counts_remote, is_remote_assumed=False, counts_proxies_apart=True)
+        if quorum.is_remote_assumed and meeting.counts_video is not None:
+            quorum = replace(quorum, counts_remote=meeting.counts_video, video_decision=meeting.counts_video)
         quorums = [quorum]
         if meeting.quorum_counts_voters_only:
             quorums = [replace(quorum, non_voter_ids=frozenset())]

@@ -2,22 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import UTC, date, datetime, time
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.text_normalization import name_key
 from secretariat.features.meetings import queries
+from secretariat.features.meetings.live_meeting.listed_attendance import load_listed_snapshot
 from secretariat.features.meetings.live_meeting.queries import load_live_meeting_detail, load_live_meeting_record
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import ATTENDANCE_BY_MODE, QuorumCount, count_quorum
-from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.live_meeting.rules import (
+    PresenceSnapshot,
+    QuorumCount,
+    count_quorum,
+)
+from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.queries import load_proxy_records
 from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
 from secretariat.features.meetings.rows import RollDetail
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState, QuorumFigures
+from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.meetings.voting.queries import add_advance_voters
 from secretariat.features.meetings.voting.queries.imported_ballots import load_voters_imported_after
 
@@ -35,21 +38,41 @@ def load_meeting_quorum(
         and meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED)
         and meeting.minutes_state is MinutesState.NONE
     )
-    expected: dict[int, int | None] = {}
-    record = load_live_meeting_record(session, meeting.id)
-    at = now or (record.opened_at if record else None)
-    if at is not None and (record is not None or (is_coming and load_proxy_records(session, meeting.id))):
-        detail = load_live_meeting_detail(session, meeting, now=at, today=today, reads_codes=False)
-        detail = add_advance_voters(session, detail)
-        if detail.movements and now is not None and (is_coming or meeting.state is MeetingState.OPEN):
-            return detail.snapshot().quorum
-        if detail.movements and detail.opened_at is not None:
-            return rewind_to_opening(session, detail).snapshot(detail.opened_at).quorum
-        if is_coming:
-            proxies = detail.snapshot().evaluated_proxies
-            expected = {proxy.giver_id: proxy.holder_id for proxy in proxies if proxy.standing in VALID_PROXY_STATUSES}
-    votes = {entry.party_id: entry.votes for entry in roll.entries if entry.party_id in expected}
-    return count_listed_quorum(roll.quorum, queries.load_attendance_records(session, meeting.id), expected, votes)
+    if not (
+        load_live_meeting_record(session, meeting.id)
+        or load_proxy_records(session, meeting.id)
+        or queries.load_attendance_records(session, meeting.id)
+    ):
+        return count_quorum(roll.quorum, {}, {}, {})
+    detail = load_counting_detail(session, meeting, today, now)
+    if detail.movements and now is not None and (is_coming or meeting.state is MeetingState.OPEN):
+        return detail.snapshot().quorum
+    opening = load_opening_snapshot(session, meeting, detail)
+    if not is_coming:
+        return opening.quorum
+    expected = {
+        proxy.giver_id: proxy.holder_id for proxy in opening.evaluated_proxies if proxy.standing in VALID_PROXY_STATUSES
+    }
+    return count_quorum(
+        roll.quorum, {entry.party_id: entry.votes for entry in roll.entries}, opening.all_present, expected
+    )
+
+
+def load_counting_detail(
+    session: Session, meeting: Meeting, today: date, now: datetime | None = None
+) -> LiveMeetingDetail:
+    """Load all that the quorum depends on. The count at the opening does not need ``now``."""
+    at = now or datetime.combine(today, time.min, UTC)
+    return add_advance_voters(
+        session, load_live_meeting_detail(session, meeting, now=at, today=today, reads_codes=False)
+    )
+
+
+def load_opening_snapshot(session: Session, meeting: Meeting, detail: LiveMeetingDetail) -> PresenceSnapshot:
+    """Compute the attendees, proxies and quorum at the opening, whether they were entered live or afterwards."""
+    if detail.has_check_ins:
+        return rewind_to_opening(session, detail).snapshot(detail.opened_at)
+    return load_listed_snapshot(session, meeting, detail)
 
 
 def rewind_to_opening(session: Session, detail: LiveMeetingDetail) -> LiveMeetingDetail:
@@ -58,22 +81,3 @@ def rewind_to_opening(session: Session, detail: LiveMeetingDetail) -> LiveMeetin
         return detail
     late_voter_ids = load_voters_imported_after(session, detail.meeting.id, detail.opened_at)
     return replace(detail.with_roll_at(detail.opened_at), advance=detail.advance - late_voter_ids)
-
-
-def count_listed_quorum(
-    figures: QuorumFigures,
-    attended: Iterable[Attendance],
-    expected: Mapping[int, int | None] | None = None,
-    expected_votes: Mapping[int, int] | None = None,
-) -> QuorumCount:
-    """Count the quorum from an attendance list; ``expected`` maps the givers of further proxies to their holders."""
-    rows = {row.party_id or -row.id: row for row in attended}  # A guest has no party id, but may hold a proxy.
-    modes = {presence: mode for mode, presence in ATTENDANCE_BY_MODE.items()}
-    present = {key: modes[row.presence] for key, row in rows.items() if row.presence in modes}
-    by_name = {name_key(name): key for key in present for name in (rows[key].organisation, rows[key].name) if name}
-    holders = {giver: holder for giver, holder in (expected or {}).items() if giver not in present}
-    for key, row in rows.items():
-        if row.presence is AttendanceStatus.REPRESENTED:
-            holders[key] = by_name.get(name_key(row.represented_by))
-    votes = {**(expected_votes or {}), **{key: row.votes for key, row in rows.items()}}
-    return count_quorum(figures, votes, present, holders)

@@ -326,7 +326,8 @@ class QuorumFigures:
 
     ``base`` is counted in votes if ``counts_votes``, else in members. ``floor`` and ``cap`` bound the threshold.
     ``non_voter_ids`` are the parties who count towards it without voting, such as late payers. ``is_remote_assumed`` if
-    members on video count only because the statutes are silent. ``counts_proxies_apart`` is for old meetings.
+    the statutes are silent on video: ``video_decision`` is then the chair's, once taken. ``counts_proxies_apart`` is
+    for old meetings.
     """
 
     member_count: int
@@ -347,6 +348,7 @@ class QuorumFigures:
     non_voter_ids: frozenset[int] = frozenset()
     counts_remote: bool = True
     is_remote_assumed: bool = False
+    video_decision: bool | None = None
     counts_proxies_apart: bool = False
 
     def weigh(self, party_id: int | None, votes: int) -> int:

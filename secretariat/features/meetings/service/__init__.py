@@ -15,6 +15,7 @@ from sqlalchemy import select
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
@@ -27,6 +28,7 @@ from secretariat.features.meetings import queries
 from secretariat.features.meetings.commands import VENUE_FIELDS, SaveMeeting, SaveMinutes
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.proxies.mutations import changing_attendance, is_listed
 from secretariat.features.meetings.queries.attendance import load_absence_rows, load_absence_warnings
 from secretariat.features.meetings.queries.convening_authority import load_convener_label
 from secretariat.features.meetings.queries.electoral_roll import load_children, load_join_dates
@@ -51,7 +53,7 @@ from secretariat.features.meetings.service.base_and_state_checks import (
     check_minutes_not_signed,
 )
 from secretariat.features.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations
-from secretariat.features.meetings.service.roll_and_attendance import RollActions
+from secretariat.features.meetings.service.roll_and_attendance import RollActions, ask_whether_video_counts
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY
 
 
@@ -145,6 +147,42 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
             meeting = unit.get(Meeting, meeting_id)
             roll = roll or self._load_roll(unit, meeting)
             return load_meeting_quorum(unit.session, meeting, roll, self._today(unit), self._store.clock.now())
+
+    def settle_quorum(self, meeting_id: int) -> bool:
+        """Ask what a ticked attendance list leaves open, and return whether the meeting has now been adjourned.
+
+        The questions are whether members on video count, and what followed a missed quorum.
+        """
+        with self._store.write(N_("Attendance recorded")) as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            today = self._today(unit)
+            if not is_listed(unit, meeting) or meeting.quorum_counts_list_only:
+                return False
+            with changing_attendance(unit, meeting, today):
+                quorum = load_meeting_quorum(unit.session, meeting, self._load_roll(unit, meeting), today)
+                if quorum.video_counts is not None:
+                    meeting.counts_video = ask_whether_video_counts()
+                    quorum = load_meeting_quorum(unit.session, meeting, self._load_roll(unit, meeting), today)
+            is_missed = bool(quorum.room or quorum.remote) and not quorum.is_reached
+            is_undecided = meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED)
+            if not (is_missed and is_undecided) or self._load_detail(unit, meeting_id).has_results:
+                return False
+            question = ActionQuestion(
+                title=_("Was the meeting adjourned?"),
+                text=_(
+                    "The quorum is not reached: {counted} of {base} ({needed} required).",
+                    counted=quorum.counted,
+                    base=quorum.base,
+                    needed=quorum.threshold,
+                ),
+                proposed=_("It was adjourned"),
+                alternative=_("It went ahead"),
+            )
+            meeting.went_ahead = chooses_alternative(question)
+            if not meeting.went_ahead:
+                unit.label(_ENDING_LABELS[MeetingState.QUORUM_FAILED], title=meeting.title)
+                mark_meeting_ended(unit, meeting, MeetingState.QUORUM_FAILED, today)
+            return not meeting.went_ahead
 
     def minors_without_guardian(self, meeting_id: int) -> dict[int, str]:
         """Return the names, by party id, of the members who are minors at an assembly and have no recorded guardian."""

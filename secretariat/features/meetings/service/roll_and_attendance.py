@@ -2,16 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+
+from sqlalchemy import select
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.commands import RecordPresence
+from secretariat.features.meetings.live_meeting.listed_attendance import MODE_BY_ATTENDANCE
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
+from secretariat.features.meetings.proxies.mutations import (
+    changing_attendance,
+    delete_given_proxies,
+    is_listed,
+    set_proxy_holder,
+)
 from secretariat.features.meetings.queries.attendance import load_attendance_rows
 from secretariat.features.meetings.queries.electoral_roll import (
     load_category_votes,
@@ -22,7 +33,7 @@ from secretariat.features.meetings.queries.members_to_convene import load_unrene
 from secretariat.features.meetings.rows import MeetingAttendanceRow, RollDetail
 from secretariat.features.meetings.rules import AttendanceStatus, RollEntry, find_guardian_note
 from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase, check_minutes_not_signed
-from secretariat.features.members.models import Party
+from secretariat.features.members.models import Guardianship, Party
 
 
 class RollFrozenError(UserError):
@@ -69,65 +80,82 @@ class RollActions(MeetingsServiceBase):
         """Return the attendance of everyone expected at a meeting, followed by the guests."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            return load_attendance_rows(unit.session, meeting, self._load_roll(unit, meeting))
+            return load_attendance_rows(unit.session, meeting, self._load_roll(unit, meeting), self._today(unit))
 
     def record_presence(self, command: RecordPresence) -> int:
         """Record or change one person's attendance and return the id of the record."""
         presence = _(command.presence.label)
         with self._store.write("") as unit:
-            check_minutes_not_signed(unit.get(Meeting, command.meeting_id))
+            meeting = unit.get(Meeting, command.meeting_id)
+            check_minutes_not_signed(meeting)
             attendance = self._find_or_build_attendance(unit, command)
             self._check_against_check_ins(unit, command.meeting_id, [attendance.party_id], command.presence)
             unit.label(N_("{name}: {presence}"), name=attendance.name, presence=presence)
-            attendance.presence = command.presence
-            attendance.represented_by = command.represented_by.strip()
-            attendance.title = command.title.strip() or attendance.title
-            return unit.add(attendance).id
+            with changing_attendance(unit, meeting, self._today(unit)):
+                attendance.presence = command.presence
+                attendance.title = command.title.strip() or attendance.title
+                unit.add(attendance)
+                if attendance.party_id is not None:
+                    self._record_proxies(unit, meeting, [attendance.party_id], command)
+            return attendance.id
 
     def record_presences(self, party_ids: Sequence[int], command: RecordPresence) -> None:
-        """Record the same attendance status for several parties in one undoable step."""
+        """Record the same attendance status for several parties in one undoable step; offer a parent's children."""
         with self._store.write(N_("Attendance recorded")) as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             check_minutes_not_signed(meeting)
             self._check_against_check_ins(unit, meeting.id, party_ids, command.presence)
-            remaining_ids = dict.fromkeys(party_ids)
-            represented_by = command.represented_by.strip()
-            for attendance in queries.load_attendance_records(unit.session, meeting.id):
-                if attendance.party_id in remaining_ids:
-                    del remaining_ids[attendance.party_id]
-                    attendance.presence, attendance.represented_by = command.presence, represented_by
             expected = {entry.party_id: entry for entry in self._load_roll(unit, meeting).entries}
-            rows = [
-                {
-                    "meeting_id": meeting.id,
-                    "party_id": party_id,
-                    "name": entry.name if (entry := expected.get(party_id)) else unit.get(Party, party_id).name,
-                    "organisation": entry.representative if entry else "",
-                    "presence": command.presence,
-                    "represented_by": represented_by,
-                    "votes": entry.votes if entry else 0,
-                }
-                for party_id in remaining_ids
-            ]
-            unit.insert_rows(Attendance, rows)
+            remaining_ids = dict.fromkeys(party_ids)
+            if command.presence in MODE_BY_ATTENDANCE:
+                remaining_ids |= dict.fromkeys(_offer_children(unit, meeting, party_ids, expected.values()))
+            with changing_attendance(unit, meeting, self._today(unit)):
+                for attendance in queries.load_attendance_records(unit.session, meeting.id):
+                    if attendance.party_id in remaining_ids:
+                        del remaining_ids[attendance.party_id]
+                        attendance.presence = command.presence
+                rows = [
+                    {
+                        "meeting_id": meeting.id,
+                        "party_id": party_id,
+                        "name": entry.name if (entry := expected.get(party_id)) else unit.get(Party, party_id).name,
+                        "organisation": entry.representative if entry else "",
+                        "presence": command.presence,
+                        "represented_by": "",
+                        "votes": entry.votes if entry else 0,
+                    }
+                    for party_id in remaining_ids
+                ]
+                unit.insert_rows(Attendance, rows)
+                self._record_proxies(unit, meeting, party_ids, command)
+
+    def _record_proxies(
+        self, unit: WriteUnit, meeting: Meeting, party_ids: Sequence[int], command: RecordPresence
+    ) -> None:
+        if command.presence is AttendanceStatus.REPRESENTED and command.holder_id is not None:
+            set_proxy_holder(unit, meeting, party_ids, command.holder_id, self._today(unit))
 
     def remove_presence(self, attendance_id: int) -> None:
         """Delete an attendance record."""
         with self._store.write("") as unit:
             attendance = unit.load(Attendance, attendance_id)
             unit.label(N_("Attendance of {name} removed"), name=attendance.name)
-            check_minutes_not_signed(unit.get(Meeting, attendance.meeting_id))
-            self._check_against_check_ins(unit, attendance.meeting_id, [attendance.party_id], None)
-            unit.delete(attendance)
+            self._delete_presences(unit, unit.get(Meeting, attendance.meeting_id), [attendance])
 
     def clear_presences(self, meeting_id: int, attendance_ids: Sequence[int]) -> None:
         """Delete several attendance records in one undoable step."""
         with self._store.write(N_("Attendance recorded")) as unit:
-            check_minutes_not_signed(unit.get(Meeting, meeting_id))
             rows = [
                 row for row in queries.load_attendance_records(unit.session, meeting_id) if row.id in attendance_ids
             ]
-            self._check_against_check_ins(unit, meeting_id, [row.party_id for row in rows], None)
+            self._delete_presences(unit, unit.get(Meeting, meeting_id), rows)
+
+    def _delete_presences(self, unit: WriteUnit, meeting: Meeting, rows: Sequence[Attendance]) -> None:
+        with changing_attendance(unit, meeting, self._today(unit)):
+            self._check_against_check_ins(unit, meeting.id, [row.party_id for row in rows], None)
+            if is_listed(unit, meeting):
+                giver_ids = {row.party_id for row in rows if row.presence is AttendanceStatus.REPRESENTED}
+                delete_given_proxies(unit, meeting, giver_ids)
             for row in rows:
                 unit.delete(row)
 
@@ -143,14 +171,15 @@ class RollActions(MeetingsServiceBase):
             assert roll is not None
             votes = load_category_votes(unit.session, queries.load_meeting_statutes(unit.session, meeting))
             attendance = {row.party_id: row for row in queries.load_attendance_records(unit.session, meeting_id)}
-            for line in load_records_by(unit.session, RollLine.roll_id, roll.id):
-                if line.party_id in party_ids and not line.may_vote:
-                    note = find_guardian_note(line.reasons)
-                    line.may_vote, line.votes = True, votes.get(line.membership_id or 0, 1)
-                    line.reasons = [] if note is None else [list(note)]
-                    line.correction = _("Right to vote confirmed")
-                    if line.party_id in attendance:
-                        attendance[line.party_id].votes = line.votes
+            with changing_attendance(unit, meeting, self._today(unit)):
+                for line in load_records_by(unit.session, RollLine.roll_id, roll.id):
+                    if line.party_id in party_ids and not line.may_vote:
+                        note = find_guardian_note(line.reasons)
+                        line.may_vote, line.votes = True, votes.get(line.membership_id or 0, 1)
+                        line.reasons = [] if note is None else [list(note)]
+                        line.correction = _("Right to vote confirmed")
+                        if line.party_id in attendance:
+                            attendance[line.party_id].votes = line.votes
 
     def _check_against_check_ins(
         self, unit: WriteUnit, meeting_id: int, party_ids: Sequence[int | None], presence: AttendanceStatus | None
@@ -196,6 +225,42 @@ class RollActions(MeetingsServiceBase):
             presence=command.presence,
             votes=expected.votes if expected else 0,
         )
+
+
+def _offer_children(
+    unit: WriteUnit, meeting: Meeting, parent_ids: Sequence[int], roll: Iterable[RollEntry]
+) -> list[int]:
+    """Ask whether to tick the unmarked children for whom these parents vote, and return the ids to tick."""
+    children = {entry.party_id: entry.name for entry in roll if find_guardian_note(entry.reasons)}
+    if not children:
+        return []
+    marked_ids = {*parent_ids, *(row.party_id for row in queries.load_attendance_records(unit.session, meeting.id))}
+    ward_ids = set(unit.session.scalars(select(Guardianship.minor_id).where(Guardianship.guardian_id.in_(parent_ids))))
+    offered = [party_id for party_id in children if party_id in ward_ids and party_id not in marked_ids]
+    if not offered:
+        return []
+    question = ActionQuestion(
+        title=_("Tick the children too?"),
+        text=_("A parent whom you ticked votes for {names}.", names=format_list([children[id_] for id_ in offered])),
+        proposed=_("Tick only the parent"),
+        alternative=_("Tick the children too"),
+        highlights_alternative=True,
+    )
+    return offered if chooses_alternative(question) else []
+
+
+def ask_whether_video_counts() -> bool:
+    """Ask for the chair's decision on members who attend by video, where the statutes are silent."""
+    return chooses_alternative(
+        ActionQuestion(
+            title=_("Do the members on video count for the quorum?"),
+            text=_(
+                "Your statutes do not say, so the chair decides. The minutes give the quorum with and without them."
+            ),
+            proposed=_("Do not count these members"),
+            alternative=_("Count these members"),
+        )
+    )
 
 
 def save_frozen_roll(unit: WriteUnit, meeting: Meeting, detail: RollDetail) -> None:

@@ -2,25 +2,30 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import Any
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QWidget
 
+from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.core.signed_qr_codes import is_code_or_prefix, is_scanned_code
-from secretariat.core.text_normalization import is_name_prefix, search_key
+from secretariat.core.text_normalization import is_name_prefix, is_same_name, search_key
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, find_page, format_members_question
 from secretariat.features.meetings.commands import RecordPresence
+from secretariat.features.meetings.live_meeting.rules import QuorumCount
+from secretariat.features.meetings.planning.rows import SecondMeetingWindow
+from secretariat.features.meetings.proxies.rules import VOID_STATUSES, WAIVABLE_DEFECTS
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
 from secretariat.features.meetings.rules import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
+from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.ui.accidental_shortcut_guard import TypedNameDetector, make_undo_checkpoint
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler, set_accepts_scans
@@ -74,7 +79,21 @@ def _is_attending(line: _AttendanceTableRow) -> bool:
     return line.row.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
 
 
+def _has_void_proxy(line: _AttendanceTableRow) -> bool:
+    return line.row.proxy is not None and line.row.proxy.standing in VOID_STATUSES
+
+
+def _get_style(line: _AttendanceTableRow) -> tuple[str, str]:
+    if _has_void_proxy(line) or (line.row.proxy is not None and line.row.proxy.waived):
+        return "warn", "act"
+    return _PRESENCE_STYLES[line.row.presence] if line.row.presence else ("neutral", "wait")
+
+
 def _format_presence(line: _AttendanceTableRow) -> str:
+    if _has_void_proxy(line):
+        return _("Proxy not counted")
+    if line.row.proxy is not None and not line.row.proxy.counts:
+        return _("Proxy given to {name}", name=line.row.represented_by)
     if line.row.presence is None:
         return _("Not recorded")
     text = _(PRESENCE_LABELS[line.row.presence])
@@ -112,25 +131,51 @@ def _build_columns() -> tuple[TableColumn, ...]:
             text=_format_presence,
             kind="pill",
             width=280,
-            tone=lambda line: _PRESENCE_STYLES[line.row.presence][0] if line.row.presence else "neutral",
-            sign=lambda line: _PRESENCE_STYLES[line.row.presence][1] if line.row.presence else "wait",
+            tone=lambda line: _get_style(line)[0],
+            sign=lambda line: _get_style(line)[1],
         ),
     )
+
+
+def _format_quorum(quorum: QuorumCount) -> str:
+    if quorum.threshold is None or not (quorum.room or quorum.remote):
+        return ""
+    if quorum.is_in_doubt:
+        return _("The quorum is reached only with the members on video")
+    values = {"counted": quorum.counted, "base": quorum.base, "needed": quorum.threshold}
+    if quorum.is_reached:
+        return _("The quorum is reached: {counted} of {base} ({needed} required).", **values)
+    return _("The quorum is not reached: {counted} of {base} ({needed} required).", **values)
+
+
+def _label_holders(rows: Sequence[MeetingAttendanceRow]) -> dict[str, int]:
+    """Return the ids of the possible holders by name, with the member number of namesakes."""
+    counts = Counter(attendee.name for attendee in rows if attendee.party_id is not None)
+    return {
+        attendee.name
+        if counts[attendee.name] == 1
+        else f"{attendee.name} ({attendee.number or rank})": attendee.party_id
+        for rank, attendee in enumerate(rows, start=1)
+        if attendee.party_id is not None
+    }
 
 
 class AttendanceView(MeetingSubview, ScanHandler):
     """Show the attendance list of a meeting. The letter shortcuts work only while the table has the focus."""
 
     minutes_requested = Signal()
+    second_meeting_added = Signal(int)
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._context, self._app = context, context.opened
         self._meeting_id = 0
         self.next_button = button(_("Continue to the minutes"), "primary", icon="right")
         super().__init__(_("Attendance"), self.next_button, parent=parent)
-        self.next_button.clicked.connect(self.minutes_requested)
+        self.next_button.clicked.connect(self._settle_quorum)
+        self._detail: MeetingDetail | None = None
+        self._void_proxy_id = 0
         self._may_admit = False
-        self._holder_names: list[str] = []
+        self._holder_ids: dict[str, int] = {}
         self._live = LiveQuery(self, context)
         self.search = SearchField(_("Type a name, then press Enter…"), widths=(120, 248))
         set_accepts_scans(self.search)
@@ -156,7 +201,14 @@ class AttendanceView(MeetingSubview, ScanHandler):
         marks.addWidget(self.clear_button)
         self.guest = make_placeholder_edit(_("Name of a guest or other person"), width=248)
         restrict(Permission.SECRETARIAT, self.holder, self.guest)
-        guest = row(self.guest, button(_("Add as present"), icon="plus", on=self._add_guest), None, spacing=6)
+        self.quorum_label = label("", wrap=True)
+        guest = row(
+            self.guest,
+            button(_("Add as present"), icon="plus", on=self._add_guest),
+            12,
+            (self.quorum_label, 1),
+            spacing=6,
+        )
         self.tick_all = button(
             _("Tick all"),
             compact=True,
@@ -172,7 +224,25 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._committee: tuple[CommitteeKind, int] | None = None
         self.members_question = ResultStrip("info", "")
         self.members_question.add_action(button(_("Enter their names"), "primary", compact=True, on=self._ask_members))
-        fill_layout(self.body, tools, self.members_question, self.no_vote_strip, (card, 1), marks, guest)
+        self.proxy_strip = ResultStrip("warn", "")
+        self.overrule_button = button(_("Count anyway"), compact=True, on=self._overrule)
+        self.proxy_strip.add_action(self.overrule_button)
+        self.adjourned_strip = ResultStrip("info", "")
+        self.second_button = button(_("Call a second meeting…"), compact=True, on=self._call_second_meeting)
+        self.adjourned_strip.add_action(self.second_button)
+        # The proxy strip comes and goes while people are ticked: below the list, it moves no row.
+        fill_layout(
+            self.body,
+            tools,
+            self.members_question,
+            self.adjourned_strip,
+            self.no_vote_strip,
+            (card, 1),
+            self.proxy_strip,
+            marks,
+            guest,
+        )
+        self.table.current_changed.connect(lambda _line: self._show_void_proxy())
         self.table.ticked.connect(self._tick)
         self.search.searched.connect(self.model.set_search)
         self.search.list_focus_requested.connect(self._leave_search)
@@ -196,30 +266,88 @@ class AttendanceView(MeetingSubview, ScanHandler):
         is_committee = detail.kind not in ASSEMBLIES and detail.minutes_state not in LOCKED_MINUTES
         self._committee = (CommitteeKind(detail.kind.value), detail.body_id) if is_committee else None
         self.header.set_texts(_("Attendance"), detail.title)
-        self._live.set_query(lambda app: app.meetings.attendance(detail.id), self._show_attendance)
+
+        def load(app: Application) -> tuple[MeetingDetail, tuple[MeetingAttendanceRow, ...], QuorumCount]:
+            return app.meetings.detail(detail.id), app.meetings.attendance(detail.id), app.meetings.quorum(detail.id)
+
+        self._live.set_query(load, lambda data: self._show_attendance(*data))
+
+    @needs(Permission.SECRETARIAT)
+    def _settle_quorum(self) -> None:
+        """Ask what the list leaves open, then go to the minutes, or stay to offer the second convocation."""
+        meeting_id = self._meeting_id
+
+        def go_on(is_adjourned: bool) -> None:
+            if not is_adjourned:
+                self.minutes_requested.emit()
+
+        act(self._context, lambda _p: self._app.meetings.settle_quorum(meeting_id), on_done=go_on, owner=self)
+
+    @needs(Permission.SECRETARIAT)
+    def _call_second_meeting(self) -> None:
+        if (detail := self._detail) is None:
+            return
+
+        def ask(window: SecondMeetingWindow) -> None:
+            if window.meeting_id is None:
+                SecondMeetingDialog(self._context, self, detail, window, self.second_meeting_added.emit).open()
+            else:
+                self.second_meeting_added.emit(window.meeting_id)
+
+        act(self._context, lambda _p: self._app.planning.second_meeting_window(detail.id), on_done=ask, owner=self)
+
+    def _show_void_proxy(self) -> None:
+        """Explain why the selected member's proxy is not counted, or else the first such proxy."""
+        lines = (self.table.current_row(), *self.model.rows)
+        giver = next((line.row for line in lines if line is not None and _has_void_proxy(line)), None)
+        if giver is None:
+            self.proxy_strip.set_result("warn", "")
+            return
+        self._void_proxy_id = giver.proxy.proxy_id
+        self.overrule_button.setVisible(giver.proxy.standing in WAIVABLE_DEFECTS)
+        self.proxy_strip.set_result(
+            "warn",
+            _(
+                "Proxy of {name}: {standing}.",
+                name=giver.name,
+                standing=_(WAIVABLE_DEFECTS.get(giver.proxy.standing, giver.proxy.standing.label)),
+            ),
+            _("Holder: {name}.", name=giver.represented_by) if giver.represented_by else "",
+        )
+
+    @needs(Permission.SECRETARIAT)
+    def _overrule(self) -> None:
+        proxy_id = self._void_proxy_id
+        act(self._context, lambda _p: self._app.proxies.overrule(proxy_id), owner=self)
+
+    def _find_holder_id(self) -> int | None:
+        """Return the only member whom the holder field names, or None."""
+        typed = self.holder.text()
+        matches = [id_ for name, id_ in self._holder_ids.items() if is_same_name(typed, name)]
+        matches = matches or [id_ for name, id_ in self._holder_ids.items() if is_name_prefix(typed, name)]
+        return matches[0] if len(matches) == 1 else None
 
     @needs(Permission.SECRETARIAT)
     def mark_selected(self, presence: AttendanceStatus) -> None:
         """Record the given presence for the selected rows, then move to the next row."""
         chosen = self.table.selected_rows() or ((self.table.current_row(),) if self.table.current_row() else ())
         rows = [line.row for line in chosen]
-        holder = self.holder.text().strip()
+        holder_id = self._find_holder_id() if presence is AttendanceStatus.REPRESENTED else None
         if not rows:
             self._context.notify(_("Select at least one row first."), kind="refused")
             return
-        if presence is AttendanceStatus.REPRESENTED and not holder:
-            self._context.notify(_("Enter the name of the proxy holder first."), kind="refused")
+        if presence is AttendanceStatus.REPRESENTED and holder_id is None:
+            self._context.notify(_("Type the name of the proxy holder, and choose it from the list."), kind="refused")
             self.holder.setFocus()
             return
         meeting_id, service = self._meeting_id, self._app.meetings
         expected = [row.party_id for row in rows if row.party_id is not None]
         guests = [row for row in rows if row.party_id is None]
-        represented_by = holder if presence is AttendanceStatus.REPRESENTED else ""
 
         def work(_progress: object) -> None:
             if expected:
                 command = RecordPresence(
-                    meeting_id=meeting_id, presence=presence, party_id=expected[0], represented_by=represented_by
+                    meeting_id=meeting_id, presence=presence, party_id=expected[0], holder_id=holder_id
                 )
                 service.record_presences(expected, command)
             for guest in guests:
@@ -229,7 +357,6 @@ class AttendanceView(MeetingSubview, ScanHandler):
                         presence=presence,
                         name=guest.name,
                         attendance_id=guest.attendance_id,
-                        represented_by=represented_by,
                     )
                 )
 
@@ -245,8 +372,13 @@ class AttendanceView(MeetingSubview, ScanHandler):
         if is_ticked and party_ids:
             command = RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=party_ids[0])
             act(self._context, lambda _p: service.record_presences(party_ids, command), owner=self)
+        elif not is_ticked and len(rows) == 1 and rows[0].proxy is not None:
+            self._remove_proxy(rows[0].proxy.proxy_id)
         elif not is_ticked and (ids := [attendee.attendance_id for attendee in rows if attendee.attendance_id]):
             act(self._context, lambda _p: service.clear_presences(meeting_id, ids), owner=self)
+
+    def _remove_proxy(self, proxy_id: int) -> None:
+        act(self._context, lambda _p: self._app.proxies.remove(proxy_id), owner=self)
 
     @needs(Permission.SECRETARIAT)
     def _admit(self, *, everybody: bool) -> None:
@@ -255,13 +387,17 @@ class AttendanceView(MeetingSubview, ScanHandler):
         party_ids = [
             line.row.party_id
             for line in self.model.rows
-            if line.row.no_vote_reason and (everybody or _is_attending(line))
+            if line.row.no_vote_reason and (everybody or _is_attending(line) or line.row.proxy)
         ]
         act(self._context, lambda _p: self._app.meetings.admit_voters(meeting_id, party_ids), owner=self)
 
     def _show_voteless(self, lines: Sequence[_AttendanceTableRow]) -> None:
         """Say how many ticked members had no vote on the day of the meeting according to their records, and why."""
-        reasons = [line.row.no_vote_reason for line in lines if line.row.no_vote_reason and _is_attending(line)]
+        reasons = [
+            line.row.no_vote_reason
+            for line in lines
+            if line.row.no_vote_reason and (_is_attending(line) or line.row.proxy)
+        ]
         title = ngettext(
             "{count} ticked member had no vote that day", "{count} ticked members had no vote that day", len(reasons)
         )
@@ -270,8 +406,11 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
     @needs(Permission.SECRETARIAT)
     def _clear_attendance(self) -> None:
-        """Remove the selected guest, or put the selected member back to « Not recorded »."""
+        """Remove the selected guest or proxy, or put the selected member back to « Not recorded »."""
         lines = self.table.selected_rows()
+        if len(lines) == 1 and lines[0].row.proxy is not None:
+            self._remove_proxy(lines[0].row.proxy.proxy_id)
+            return
         attendance_id = lines[0].row.attendance_id if len(lines) == 1 else None
         if attendance_id is None:
             self._context.notify(_("Select one person whose attendance is recorded."), kind="refused")
@@ -315,7 +454,14 @@ class AttendanceView(MeetingSubview, ScanHandler):
         if self._committee is not None:
             ask_officers(find_page(self), kind=self._committee[0], body_id=self._committee[1])
 
-    def _show_attendance(self, rows: Any) -> None:
+    def _show_attendance(
+        self, detail: MeetingDetail, rows: Sequence[MeetingAttendanceRow], quorum: QuorumCount
+    ) -> None:
+        self._detail = detail
+        is_adjourned = detail.state is MeetingState.QUORUM_FAILED
+        self.adjourned_strip.set_result(
+            "info", _("The meeting was adjourned for lack of a quorum.") if is_adjourned else ""
+        )
         committee = None if any(attendee.party_id for attendee in rows) else self._committee
         self.members_question.set_result("info", format_members_question(committee[0]) if committee else "")
         lines = [
@@ -331,13 +477,14 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.chips.set_counts({"all": len(rows), "there": attending_count, "missing": missing})
         self.model.replace(lines)
         self._show_voteless(lines)
-        if (names := [attendee.name for attendee in rows if attendee.party_id is not None]) != self._holder_names:
-            self._holder_names = names
-            self.holder.setCompleter(make_completer(names, self.holder, _("Proposals")))
+        self._show_void_proxy()
+        if (holder_ids := _label_holders(rows)) != self._holder_ids:
+            self._holder_ids = holder_ids
+            self.holder.setCompleter(make_completer(list(holder_ids), self.holder, _("Proposals")))
         votes = sum(line.row.votes for line in lines if _is_attending(line))
-        title = self.header.subtitle.text().split(" · ")[0]
         votes_text = ngettext("{count} vote", "{count} votes", votes)
-        self.header.subtitle.setText(f"{title} · {votes_text}")
+        self.header.subtitle.setText(f"{detail.title} · {votes_text}")
+        self.quorum_label.setText(_format_quorum(quorum) if detail.held_on <= detail.today else "")
 
     def _filter(self, key: str) -> None:
         tests = {
@@ -359,6 +506,10 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def _tick_sole_match(self) -> None:
         """Tick the only person that the search matches, and get ready for the next name."""
         lines = self.model.shown_rows()
+        # A parent's name also finds the children, whose lines mention it.
+        named = [line for line in lines if is_name_prefix(self.search.text(), line.row.name)]
+        if len(named) == 1 and all(line is named[0] or named[0].row.name in line.row.organisation for line in lines):
+            lines = named
         if self.search.text().strip() and len(lines) == 1:
             self._tick(lines, True)
             self.search.clear()

@@ -243,7 +243,7 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
         checks.append(("info", "text2", _("Convened by {who}", who=detail.convened_by), article))
     if detail.video_link and not detail.statutes.remote_allowed:
         reason = (
-            _("Members attending by video will be counted, but a member could dispute this.")
+            _("The chair decides whether members attending by video count towards the quorum.")
             if detail.statutes.allows_remote
             else _("Your statutes do not allow attendance by video.")
         )

@@ -485,6 +485,7 @@ class MeetingsPage(Page, ScanHandler):
 
         view = self._add_subview(AttendanceView(self.context))
         view.minutes_requested.connect(self._write_minutes)
+        view.second_meeting_added.connect(self.show_new)
         return view
 
     @cached_property

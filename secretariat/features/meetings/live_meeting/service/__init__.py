@@ -60,9 +60,10 @@ def save_final_attendance(
             detail.is_counted(member)
             and member.party_id not in statuses
             and recorded
-            and recorded.presence in ATTENDANCE_BY_MODE.values()
+            and recorded.presence is not AttendanceStatus.EXCUSED
         ):
             recorded.presence = AttendanceStatus.ABSENT
+            recorded.represented_by = ""
     for party_id, (presence, represented_by) in statuses.items():
         elector = electors.get(party_id)
         row = existing.get(party_id) or Attendance(
@@ -189,6 +190,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
             live_meeting.president_id = command.chair_id or live_meeting.president_id
             set_opening_officers(live_meeting, command)
             meeting.state = MeetingState.OPEN
+            self._settle_video(unit, meeting)
             if reason := command.reason.strip():
                 live_meeting.opening_reason = reason
                 detail = self._load_live_detail(unit, meeting, reads_codes=False)

@@ -212,6 +212,8 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             unit.add(movement)
         except IntegrityError as error:  # Another workstation recorded the same arrival concurrently.
             raise _build_already_present_error(line.name, movement.at, meeting) from error
+        if command.mode is ParticipationMode.REMOTE:
+            self._settle_video(unit, meeting)
         return copy_fields(
             MeetingCheckInResult, movement, party_id=line.party_id, name=line.name, movement_id=movement.id
         )

@@ -10,14 +10,23 @@ from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.meetings.live_meeting.listed_attendance import counts_list_only, load_listed_snapshot
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
+from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.live_meeting.service.service_base import LiveMeetingServiceBase, lock_meeting
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies import queries as proxy_queries
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
+from secretariat.features.meetings.proxies.mutations import add_proxy, changing_attendance, delete_proxy, is_listed
 from secretariat.features.meetings.proxies.rows import ProxiesDetail, ProxyRow
-from secretariat.features.meetings.proxies.rules import ASSIGNABLE_STATUSES, VALID_PROXY_STATUSES, ProxyStatus
-from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable
+from secretariat.features.meetings.proxies.rules import (
+    ASSIGNABLE_STATUSES,
+    VALID_PROXY_STATUSES,
+    ProxyStatus,
+)
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable, check_minutes_not_signed
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
 from secretariat.features.members.models import Party
 
@@ -48,20 +57,13 @@ class ProxiesService(LiveMeetingServiceBase):
         assert command.giver_id is not None
         with self._store.write("") as unit:
             meeting = unit.get(Meeting, command.meeting_id)
-            check_meeting_editable(meeting)
+            _check_proxies_editable(unit, meeting)
             giver = unit.get(Party, command.giver_id).name
             unit.label(N_("Proxy of {name} recorded"), name=giver)
-            received_at = command.received_at or unit.now
-            self._check_after_last_vote(unit, meeting, received_at)
-            proxy = unit.add(
-                copy_fields(
-                    Proxy,
-                    command,
-                    meeting_id=meeting.id,
-                    received_at=received_at,
-                    instructions=dict(command.instructions),
-                )
-            )
+            if meeting.state is MeetingState.OPEN:
+                self._check_after_last_vote(unit, meeting, command.received_at or unit.now)
+            with changing_attendance(unit, meeting, self._today(unit)):
+                proxy = add_proxy(unit, meeting, command, self._today(unit))
             row = next(
                 row for row in self._load_proxies_detail(unit, meeting, proxy.received_at).rows if row.id == proxy.id
             )
@@ -78,7 +80,7 @@ class ProxiesService(LiveMeetingServiceBase):
         with self._store.write("") as unit:
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = lock_meeting(unit, proxy.meeting_id)
-            check_meeting_editable(meeting)
+            _check_proxies_editable(unit, meeting)
             giver, holder = unit.get(Party, proxy.giver_id).name, unit.get(Party, holder_id).name
             unit.label(N_("Proxy of {name} given to {holder}"), name=giver, holder=holder)
             before = next(row for row in self._load_proxies_detail(unit, meeting).rows if row.id == proxy_id)
@@ -88,7 +90,8 @@ class ProxiesService(LiveMeetingServiceBase):
                     name=giver,
                     reason=_(before.standing.label),
                 )
-            _add_assignment(unit, proxy, holder_id)
+            with changing_attendance(unit, meeting, self._today(unit)):
+                _add_assignment(unit, proxy, holder_id)
             after = next(row for row in self._load_proxies_detail(unit, meeting).rows if row.id == proxy_id)
             if after.standing not in VALID_PROXY_STATUSES:
                 raise InvalidProxyError(
@@ -102,28 +105,30 @@ class ProxiesService(LiveMeetingServiceBase):
         """Distribute the unassigned proxies evenly among the voters present; return how many were assigned."""
         with self._store.write(N_("Proxies shared among those present")) as unit:
             meeting = lock_meeting(unit, meeting_id)
-            check_meeting_editable(meeting)
+            _check_proxies_editable(unit, meeting)
             detail = self._load_live_detail(unit, meeting)
-            snapshot = detail.snapshot(unit.now)
+            snapshot = _load_snapshot(unit, meeting, detail, unit.now)
             proxy_counts = Counter(snapshot.all_represented.values())
             held = {party_id: proxy_counts[party_id] for party_id in snapshot.present}
             waiting = [proxy for proxy in snapshot.evaluated_proxies if proxy.standing in ASSIGNABLE_STATUSES]
             limit = detail.statutes.max_proxies
             shared = 0
-            for proxy in waiting:
-                eligible_ids = [
-                    party_id
-                    for party_id, count in held.items()
-                    if party_id != proxy.giver_id and (limit is None or count < limit)
-                ]
-                if not eligible_ids:
-                    break
-                holder_id = min(
-                    eligible_ids, key=lambda party_id: (held[party_id], snapshot.electors[party_id].sort_key, party_id)
-                )
-                _add_assignment(unit, unit.load(Proxy, proxy.proxy_id), holder_id)
-                held[holder_id] += 1
-                shared += 1
+            with changing_attendance(unit, meeting, self._today(unit)):
+                for proxy in waiting:
+                    eligible_ids = [
+                        party_id
+                        for party_id, count in held.items()
+                        if party_id != proxy.giver_id and (limit is None or count < limit)
+                    ]
+                    if not eligible_ids:
+                        break
+                    holder_id = min(
+                        eligible_ids,
+                        key=lambda party_id: (held[party_id], snapshot.electors[party_id].sort_key, party_id),
+                    )
+                    _add_assignment(unit, unit.load(Proxy, proxy.proxy_id), holder_id)
+                    held[holder_id] += 1
+                    shared += 1
             if not shared:
                 raise NoProxyToDistributeError(
                     N_("No proxy was shared. Either none is left to assign, or those present already hold the maximum.")
@@ -134,33 +139,49 @@ class ProxiesService(LiveMeetingServiceBase):
         """Withdraw a proxy at its giver's request. The proxy stays in the list."""
         with self._store.write("") as unit:
             proxy = unit.load(Proxy, proxy_id, version)
-            check_meeting_editable(unit.get(Meeting, proxy.meeting_id))
+            meeting = unit.get(Meeting, proxy.meeting_id)
+            _check_proxies_editable(unit, meeting)
             unit.label(N_("Proxy of {name} withdrawn"), name=unit.get(Party, proxy.giver_id).name)
             if proxy.withdrawn_at is not None:
                 raise InvalidProxyError(N_("This proxy was already withdrawn."))
-            proxy.withdrawn_at, proxy.withdrawal_reason = unit.now, reason.strip()
+            with changing_attendance(unit, meeting, self._today(unit)):
+                proxy.withdrawn_at = unit.now
+                proxy.withdrawal_reason = reason.strip()
+
+    def overrule(self, proxy_id: int, version: int | None = None) -> None:
+        """Count a void proxy all the same, which the minutes state. Raises ``InvalidProxyError``."""
+        with self._store.write("") as unit:
+            proxy = unit.load(Proxy, proxy_id, version)
+            meeting = lock_meeting(unit, proxy.meeting_id)
+            _check_proxies_editable(unit, meeting)
+            name = unit.get(Party, proxy.giver_id).name
+            unit.label(N_("Proxy of {name} counted anyway"), name=name)
+            with changing_attendance(unit, meeting, self._today(unit)):
+                proxy.overruled_at = proxy.overruled_at or unit.now
+            rows = self._load_proxies_detail(unit, meeting).rows
+            if not any(row.id == proxy_id and row.waived and row.standing in VALID_PROXY_STATUSES for row in rows):
+                raise InvalidProxyError(N_("The proxy of {name} cannot be counted anyway."), name=name)
 
     def remove(self, proxy_id: int, version: int | None = None) -> None:
         """Delete a proxy entered by mistake."""
         with self._store.write("") as unit:
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = unit.get(Meeting, proxy.meeting_id)
-            check_meeting_editable(meeting)
+            _check_proxies_editable(unit, meeting)
             name = unit.get(Party, proxy.giver_id).name
             unit.label(N_("Proxy of {name} removed"), name=name)
             decided_at = load_voting_progress(unit.session, meeting.id).decided_at
-            if decided_at is not None and proxy.received_at < decided_at:
+            if meeting.state is MeetingState.OPEN and decided_at is not None and proxy.received_at < decided_at:
                 raise InvalidProxyError(
                     N_("The proxy of {name} cannot be deleted because a vote was held since. Withdraw it instead."),
                     name=name,
                 )
-            for assignment in proxy_queries.load_assignment_records(unit.session, proxy_id):
-                unit.delete(assignment)
-            unit.delete(proxy)
+            with changing_attendance(unit, meeting, self._today(unit)):
+                delete_proxy(unit, proxy)
 
     def _load_proxies_detail(self, unit: ReadUnit, meeting: Meeting, at: datetime | None = None) -> ProxiesDetail:
         detail = self._load_live_detail(unit, meeting)
-        snapshot = detail.snapshot(at)
+        snapshot = _load_snapshot(unit, meeting, detail, at)
         electors = {elector.party_id: elector for elector in detail.electors}
         records = {row.id: row for row in proxy_queries.load_proxy_records(unit.session, meeting.id)}
 
@@ -173,7 +194,7 @@ class ProxiesService(LiveMeetingServiceBase):
         for evaluated in snapshot.evaluated_proxies:
             record = records[evaluated.proxy_id]
             giver = electors.get(record.giver_id)
-            holder = get_name(evaluated.holder_id, record.holder_name)
+            holder = record.holder_name or get_name(evaluated.holder_id)
             original_holder = get_name(record.holder_id, record.holder_name)
             rows.append(
                 copy_fields(
@@ -187,6 +208,7 @@ class ProxiesService(LiveMeetingServiceBase):
                     holder=holder,
                     original_holder="" if original_holder == holder else original_holder,
                     standing=evaluated.standing,
+                    waived=evaluated.waived,
                 )
             )
         statuses = [row.standing for row in rows]
@@ -202,6 +224,21 @@ class ProxiesService(LiveMeetingServiceBase):
             open_count=open_count,
             refused=len(rows) - counting - open_count,
         )
+
+
+def _check_proxies_editable(unit: WriteUnit, meeting: Meeting) -> None:
+    """Allow changes until the sitting is closed or, for a ticked list, until the minutes are finished."""
+    if meeting.state is MeetingState.CANCELLED or not is_listed(unit, meeting):
+        check_meeting_editable(meeting)
+    check_minutes_not_signed(meeting)
+
+
+def _load_snapshot(
+    unit: ReadUnit, meeting: Meeting, detail: LiveMeetingDetail, at: datetime | None
+) -> PresenceSnapshot:
+    if detail.movements or not detail.premarked or counts_list_only(unit.session, meeting):
+        return detail.snapshot(at)
+    return load_listed_snapshot(unit.session, meeting, detail)
 
 
 def _add_assignment(unit: WriteUnit, proxy: Proxy, holder_id: int) -> None:

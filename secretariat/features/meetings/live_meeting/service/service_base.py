@@ -18,8 +18,9 @@ from secretariat.features.meetings.live_meeting.models import LiveMeeting
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
+from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
-from secretariat.features.meetings.service.roll_and_attendance import save_frozen_roll
+from secretariat.features.meetings.service.roll_and_attendance import ask_whether_video_counts, save_frozen_roll
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
 
 
@@ -53,6 +54,15 @@ class LiveMeetingServiceBase(MeetingsServiceBase):
         return unit.add(
             LiveMeeting(meeting_id=meeting.id, president_id=queries.find_president_id(unit.session, meeting, None))
         )
+
+    def _settle_video(self, unit: WriteUnit, meeting: Meeting) -> None:
+        """Ask for the chair's decision once an open meeting has members on video, on whom the statutes are silent."""
+        if meeting.state is not MeetingState.OPEN or meeting.counts_video is not None:
+            return
+        if meeting_queries.load_meeting_statutes(unit.session, meeting).quorum_counts_remote:
+            return
+        if self._load_live_detail(unit, meeting, reads_codes=False).snapshot().quorum.video_counts is not None:
+            meeting.counts_video = ask_whether_video_counts()
 
     def _resolve_time(
         self, unit: WriteUnit, meeting: Meeting, at: datetime | None, since: datetime | None = None

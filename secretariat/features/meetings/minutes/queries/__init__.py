@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _
+from secretariat.core.text_normalization import list_name_rotations, name_key
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.letterhead_data import format_registered_address
@@ -38,6 +39,7 @@ from secretariat.features.meetings.minutes.queries.attendance import AttendanceT
 from secretariat.features.meetings.minutes.queries.participant_names import (
     ParticipantNames,
     format_presenter,
+    strip_civility,
 )
 from secretariat.features.meetings.minutes.queries.resolutions_and_elections import VoteFactsLoader
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
@@ -62,8 +64,9 @@ from secretariat.features.meetings.models import Annex, Attendance, Meeting, Mee
 from secretariat.features.meetings.offices.queries import load_office_elections
 from secretariat.features.meetings.offices.rows import OfficeElectionRow
 from secretariat.features.meetings.offices.text import is_office_election_title
+from secretariat.features.meetings.proxies.rules import VOID_STATUSES, WAIVABLE_DEFECTS, ProxyStatus
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
-from secretariat.features.meetings.queries.quorum import count_listed_quorum, rewind_to_opening
+from secretariat.features.meetings.queries.quorum import load_opening_snapshot, rewind_to_opening
 from secretariat.features.meetings.rows import AgendaRow
 from secretariat.features.meetings.rules import (
     VERBAL_CONVOCATION,
@@ -104,9 +107,9 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
     minutes = meeting_queries.load_minutes_row(session, meeting.id)
     late_voter_ids = load_voters_imported_after(session, meeting.id, detail.opened_at)
     opening_detail = rewind_to_opening(session, detail)
-    opening = opening_detail.snapshot(detail.opened_at) if detail.opened_at is not None and detail.movements else None
+    opening = load_opening_snapshot(session, meeting, detail)
     attended = list(meeting_queries.load_attendance_records(session, meeting.id))
-    quorum = _build_quorum_fact(opening_detail, opening, attended)
+    quorum = _build_quorum_fact(opening_detail, opening)
     votes = VoteFactsLoader(session, meeting, detail, names, timeline, quorum)
     since, until = detail.opened_at or now, detail.closed_at or now
     instants = {note.id: note.at if detail.opened_at and since <= note.at <= until else None for note in detail.notes}
@@ -167,7 +170,11 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
     attendance = _build_attendance(
         opening_detail, names, opening, attended, load_advance_voter_ids(session, meeting.id) - late_voter_ids
     )
-    attendance = replace(attendance, roll_changes=timeline.list_roll_changes_before_opening())
+    attendance = replace(
+        attendance,
+        roll_changes=timeline.list_roll_changes_before_opening(),
+        absent_officers=_find_absent_officers(detail, names, opening),
+    )
     return copy_fields(
         MeetingFacts,
         meeting,
@@ -198,6 +205,9 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         quorum=quorum,
         is_quorum_unknown=detail.figures.threshold is None and not _is_no_quorum_confirmed(session, meeting),
         has_failed=has_failed,
+        is_held=meeting.went_ahead
+        or meeting.state in (MeetingState.OPEN, MeetingState.CLOSED)
+        or detail.meeting.has_results,
         notes=build_notes(None),
         items=items,
         off_agenda_item=_build_off_agenda_item(votes, select_offices(None)),
@@ -253,12 +263,10 @@ def _is_no_quorum_confirmed(session: Session, meeting: Meeting) -> bool:
     )
 
 
-def _build_quorum_fact(
-    detail: LiveMeetingDetail, opening: PresenceSnapshot | None, attended: Iterable[Attendance]
-) -> QuorumFact | None:
-    """Return the quorum at the opening or, without one, from the attendance list; None if it is empty."""
-    quorum = opening.quorum if opening is not None else count_listed_quorum(detail.figures, attended)
-    if opening is None and not (quorum.room or quorum.remote or quorum.represented):
+def _build_quorum_fact(detail: LiveMeetingDetail, opening: PresenceSnapshot) -> QuorumFact | None:
+    """Return the quorum at the opening; None if no attendance was recorded."""
+    quorum = opening.quorum
+    if not (detail.has_check_ins or quorum.room or quorum.remote or quorum.represented):
         return None
     return copy_fields(
         QuorumFact,
@@ -270,6 +278,7 @@ def _build_quorum_fact(
         counted=quorum.counted,
         is_reached=quorum.is_reached,
         is_in_doubt=quorum.is_in_doubt,
+        video_counts=quorum.video_counts,
         reason=detail.opening_reason,
     )
 
@@ -277,7 +286,7 @@ def _build_quorum_fact(
 def _build_attendance(
     detail: LiveMeetingDetail,
     names: ParticipantNames,
-    opening: PresenceSnapshot | None,
+    opening: PresenceSnapshot,
     attended: Iterable[Attendance],
     in_advance: frozenset[int],
 ) -> AttendanceFact:
@@ -299,23 +308,18 @@ def _build_attendance(
         FormattedName(text=", ".join(filter(None, (row.name, row.title, row.organisation)))) for row in listed_guests
     )
     checked_in = came.intersection(row.party_id for row in others).union(
-        opening.guests.keys() - members if opening else ()
+        opening.guests.keys() - members if detail.has_check_ins else ()
     )
     guests += names.format_parties(checked_in.difference(row.party_id for row in listed_guests))
-    if opening is None:
-        room, remote = list_member_ids(AttendanceStatus.PRESENT), list_member_ids(AttendanceStatus.REMOTE)
-        represented, proxies = list_member_ids(AttendanceStatus.REPRESENTED), _group_listed_proxies(rows, names)
-    else:
-        room = [party_id for party_id, mode in opening.all_present.items() if mode is ParticipationMode.ROOM]
-        remote = [party_id for party_id, mode in opening.all_present.items() if mode is ParticipationMode.REMOTE]
-        represented = list(opening.all_represented)
-        proxies = tuple(
-            HeldProxiesFact(
-                holder=names.format_party(holder),
-                givers=names.format_parties(giver for giver in represented if opening.all_represented[giver] == holder),
-            )
-            for holder in names.sort_ids(set(opening.all_represented.values()))
-        )
+    room = [party_id for party_id, mode in opening.all_present.items() if mode is ParticipationMode.ROOM]
+    remote = [party_id for party_id, mode in opening.all_present.items() if mode is ParticipationMode.REMOTE]
+    represented = members.intersection(opening.all_represented)
+    latest = detail.snapshot() if detail.has_check_ins else opening
+    waived = {
+        proxy.giver_id: proxy.waived
+        for proxy in (*opening.evaluated_proxies, *latest.evaluated_proxies)
+        if proxy.waived is not None and proxy.standing is not ProxyStatus.EXPECTED
+    }
     excused = list_member_ids(AttendanceStatus.EXCUSED)
     attending = {*room, *remote, *represented}
     advance = (in_advance & members) - attending
@@ -330,8 +334,17 @@ def _build_attendance(
         advance=names.format_parties(advance),
         absent=names.format_parties(absent),
         guests=guests,
-        pouvoirs=proxies,
-        by_guardian=names.format_parties(children.intersection((*room, *remote))),
+        pouvoirs=_group_proxies(opening, rows, names),
+        void_proxies=tuple(
+            (names.format_party(proxy.giver_id), _(proxy.standing.label))
+            for proxy in opening.evaluated_proxies
+            if proxy.standing in VOID_STATUSES and not detail.has_check_ins
+        ),
+        overruled_proxies=tuple(
+            (names.format_party(giver), _(WAIVABLE_DEFECTS[status])) for giver, status in waived.items()
+        ),
+        vote_count=opening.votes,
+        child_count=len(children.intersection((*room, *remote))),
         lists_names=lists_names,
         without_vote=0
         if detail.figures.counts_votes or detail.non_voter_ids
@@ -357,18 +370,44 @@ def _add_imported_voters(
     )
 
 
-def _group_listed_proxies(rows: Iterable[Attendance], names: ParticipantNames) -> tuple[HeldProxiesFact, ...]:
-    """Group proxies by the holder's typed name, for attendance entered after the meeting."""
-    givers_by_holder: dict[str, list[int]] = {}
-    for row in rows:
-        if row.presence is AttendanceStatus.REPRESENTED and row.represented_by and row.party_id is not None:
-            givers_by_holder.setdefault(row.represented_by, []).append(row.party_id)
-    return tuple(
-        HeldProxiesFact(
-            holder=names.format_typed_name(holder) or FormattedName(text=holder), givers=names.format_parties(givers)
-        )
-        for holder, givers in sorted(givers_by_holder.items(), key=lambda pair: build_name_sort_key(pair[0]))
-    )
+def _group_proxies(
+    opening: PresenceSnapshot, rows: Iterable[Attendance], names: ParticipantNames
+) -> tuple[HeldProxiesFact, ...]:
+    """Group the proxies that count by holder. A holder typed in an earlier version keeps the name as typed."""
+    typed_names = {row.party_id: row.represented_by for row in rows}
+    known: dict[int, list[int]] = {}
+    typed: dict[str, list[int]] = {}
+    for giver, holder in opening.all_represented.items():
+        if holder == giver or not opening.evaluated_proxies:
+            typed.setdefault(typed_names.get(giver, ""), []).append(giver)
+        else:
+            known.setdefault(holder, []).append(giver)
+    groups = [(names.format_party(holder), known[holder]) for holder in names.sort_ids(known)]
+    groups += [
+        (names.format_typed_name(name) or FormattedName(text=name), typed[name])
+        for name in sorted(typed, key=build_name_sort_key)
+    ]
+    return tuple(HeldProxiesFact(holder=name, givers=names.format_parties(givers)) for name, givers in groups)
+
+
+def _find_absent_officers(
+    detail: LiveMeetingDetail, names: ParticipantNames, opening: PresenceSnapshot
+) -> tuple[str, ...]:
+    """Return the names of the meeting's chair and secretary who are on the roll but not among those who came."""
+    came = {*opening.present, *opening.guests, *(row.party_id for row in detail.movements)}
+    first = detail.officers[0]
+    minutes = detail.meeting.minutes
+    absent = []
+    for officer in dict.fromkeys((first.chaired_by or minutes.chaired_by, first.secretary or minutes.secretary)):
+        keys = list_name_rotations(strip_civility(officer))
+        party_ids = {
+            elector.party_id
+            for elector in detail.electors
+            if keys and name_key(names.get_attendee(elector.party_id)[0]) in keys
+        }
+        if came and party_ids and came.isdisjoint(party_ids):
+            absent.append(officer)
+    return tuple(absent)
 
 
 def _load_convocation_dates(session: Session, meeting: Meeting) -> tuple[tuple[date, ...], tuple[Channel, ...]]:

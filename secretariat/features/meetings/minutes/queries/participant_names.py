@@ -41,6 +41,12 @@ _TITLES = ("mme ", "mme. ", "madame ", "m. ", "mr ", "monsieur ")
 _PLAIN_MEMBER_TITLES = {"Administrateur", "Administratrice", "Membre", "Board member", "Member"}
 
 
+def strip_civility(name: str) -> str:
+    """Return a name without « Mme » or « M. »."""
+    text = " ".join(name.split())
+    return text.split(" ", 1)[-1] if text.casefold().startswith(_TITLES) else text
+
+
 class ParticipantNames:
     """Load and format the names of everyone that a meeting's minutes may mention."""
 
@@ -98,9 +104,7 @@ class ParticipantNames:
         """Return the name with the office that this person holds in the association, if any."""
         if name is None:
             return None
-        text = " ".join(name.text.split())
-        bare = text.split(" ", 1)[-1] if text.casefold().startswith(_TITLES) else text
-        return replace(name, office=self._offices.get(name_key(bare), ""))
+        return replace(name, office=self._offices.get(name_key(strip_civility(name.text)), ""))
 
     def format_party(self, party_id: int) -> FormattedName:
         """Format a party's name: « Mme Claire Aubert », or « Abeille Data (Mme Claire Aubert) »."""

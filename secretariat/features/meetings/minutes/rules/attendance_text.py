@@ -352,9 +352,13 @@ def build_attendance_blocks(facts: MeetingFacts) -> list[str]:
         return [*facts.online, *_describe_imported_proxies(attendance)]
     blocks = _format_attendance_names(attendance) if attendance.lists_names else []
     sentences = [] if attendance.lists_names else [format_attendance_counts(attendance)]
-    if attendance.by_guardian:
+    if attendance.child_count:
         sentences.append(
-            _("The members counted as present include {names}.", names=join_formatted_names(attendance.by_guardian))
+            ngettext(
+                "The members present include one minor represented by a parent or guardian.",
+                "The members present include {count} minors represented by a parent or guardian.",
+                attendance.child_count,
+            )
         )
     if attendance.non_voter_count:
         sentences.append(
@@ -379,6 +383,14 @@ def build_attendance_blocks(facts: MeetingFacts) -> list[str]:
             for proxies in attendance.pouvoirs
         ]
         blocks.append(f"{join_clauses(held)}.")
+    blocks += [
+        _(
+            "The proxy {of_name} is counted despite an irregularity ({defect}).",
+            of_name=prefix_with_of(giver.text),
+            defect=defect,
+        )
+        for giver, defect in attendance.overruled_proxies
+    ]
     blocks += [_format_roll_change(change, _("Before the opening")) for change in attendance.roll_changes]
     if facts.quorum is not None:
         blocks.append(format_opening_quorum(facts.quorum, facts))
@@ -483,13 +495,45 @@ def _format_singular_label(person: FormattedName, feminine: str, masculine: str)
 
 def format_opening_quorum(quorum: QuorumFact, facts: MeetingFacts) -> str:
     """Format the opening quorum's rule and figures, and whether the meeting may deliberate (AG-22, 13.6)."""
+    if quorum.threshold is not None:
+        return join_sentences(_format_video_decision(quorum), _format_quorum_verdict(quorum, facts))
+    attendance = facts.attendance
+    count = len(attendance.room) + len(attendance.remote) + len(attendance.represented)
+    total = ngettext(
+        "In all, {count} member is present or represented.",
+        "In all, {count} members are present or represented.",
+        count,
+    )
+    return join_sentences("" if attendance.lists_names else total, _format_no_quorum_rule(facts))
+
+
+def _format_video_decision(quorum: QuorumFact) -> str:
+    """State what the chair decided about members on video, and the count with and without them."""
+    sentences = []
+    if quorum.video_decision:
+        sentences.append(_("By decision of the chair, the members on video count for the quorum."))
+    elif quorum.video_decision is not None:
+        sentences.append(_("By decision of the chair, the members on video do not count for the quorum."))
+    if quorum.video_counts is not None:
+        included, excluded = quorum.video_counts
+        sentences.append(
+            _(
+                "The count is {included} with the members on video and {excluded} without them.",
+                included=included,
+                excluded=excluded,
+            )
+        )
+    return join_sentences(*sentences)
+
+
+def _format_no_quorum_rule(facts: MeetingFacts) -> str:
     body = format_deciding_committee(facts.kind, facts.body)
-    if quorum.threshold is None and facts.rank == 2 and facts.kind in ASSEMBLIES:
+    if facts.rank == 2 and facts.kind in ASSEMBLIES:
         return _("On second convocation, {body} can validly deliberate however many members attend.", body=body)
-    if facts.is_quorum_unknown:
-        return ""
-    if quorum.threshold is None:
-        return _("The statutes set no quorum.")
+    return "" if facts.is_quorum_unknown else _("The statutes set no quorum.")
+
+
+def _format_quorum_verdict(quorum: QuorumFact, facts: MeetingFacts) -> str:
     rule, figures = format_quorum_rule_sentence(quorum), format_quorum_numbers(quorum)
     if quorum.is_in_doubt:
         verdict = _("The quorum is reached only if the members on video are counted.")
@@ -498,8 +542,10 @@ def format_opening_quorum(quorum: QuorumFact, facts: MeetingFacts) -> str:
         return join_sentences(verdict, format_quorum_rule_sentence(quorum, follows_verdict=True))
     elif facts.has_failed:
         return join_sentences(rule, format_quorum_failure(quorum, facts))
-    else:
+    elif facts.is_held:
         verdict = _("The quorum is not reached. The meeting is held anyway.")
+    else:
+        verdict = _("The quorum is not reached.")
     return join_sentences(rule, _("There are {figures}.", figures=figures), add_reason(verdict, quorum.reason))
 
 

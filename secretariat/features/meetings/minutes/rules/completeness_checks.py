@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
+from functools import partial
 from textwrap import shorten
 
 from secretariat.core.i18n import N_, _
@@ -211,9 +212,37 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
         N_("the list of attendees"), facts.attendance.is_recorded, MinutesFixTarget.ATTENDANCE, hint=attendance_hint
     )
     if facts.attendance.is_recorded:
-        yield _build_check(
-            N_("the quorum at the opening"), facts.quorum, MinutesFixTarget.ATTENDANCE, hint=attendance_hint
+        yield from _iter_attendance_checks(facts)
+
+
+def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
+    """Check the quorum, if there is one, and what contradicts the attendance."""
+    key = MinutesEntryKind.ATTENDANCE.value
+    is_typed_up = facts.opened_at is None
+    goal = MinutesFixTarget.ATTENDANCE if is_typed_up else MinutesFixTarget.OPENING
+    check = partial(MinutesCheck, is_met=False, goal=goal, key=key, hint=_("in the attendance list"))
+    quorum = facts.quorum
+    if quorum is not None and quorum.threshold is not None:
+        if is_typed_up and quorum.video_counts is not None and quorum.video_decision is None:
+            yield check(reason=(N_("the chair’s decision on the members on video"), {}), is_required=quorum.is_in_doubt)
+        elif quorum.is_reached:
+            yield check(reason=(N_("the quorum at the opening"), {}), is_met=True)
+        elif not (facts.is_held or facts.has_failed):
+            yield check(reason=(N_("whether the meeting was adjourned for lack of a quorum"), {}))
+    warn = partial(check, is_required=False)
+    for giver, defect in facts.attendance.void_proxies:
+        yield warn(reason=(N_("the uncounted proxy of {name}"), {"name": giver.text}), hint=defect)
+    for name in facts.attendance.absent_officers:
+        yield warn(
+            reason=(N_("the presence of {name}"), {"name": name}),
+            hint=_("This person chairs the meeting or takes its minutes, but is counted as absent."),
         )
+    for vote in facts.resolutions if is_typed_up else ():
+        if vote.tally is not None and vote.tally.total > facts.attendance.vote_count + vote.advance_count:
+            yield warn(
+                reason=(N_("the voters of resolution {number}"), {"number": vote.number}),
+                hint=_("There are more votes than voters. Correct the figures."),
+            )
 
 
 def _build_rewording_check(entry: MinutesEntry) -> MinutesCheck:

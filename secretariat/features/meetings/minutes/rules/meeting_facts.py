@@ -38,6 +38,8 @@ class QuorumFact:
     floor: int | None = None
     cap: int | None = None
     is_in_doubt: bool = False
+    video_counts: tuple[int, int] | None = None  # with and without the members on video, under silent statutes
+    video_decision: bool | None = None
     reason: str = ""  # why the chair went on although the quorum was missing or in doubt
 
 
@@ -65,7 +67,11 @@ class AttendanceFact:
     absent: tuple[FormattedName, ...] = ()
     guests: tuple[FormattedName, ...] = ()
     pouvoirs: tuple[HeldProxiesFact, ...] = ()
-    by_guardian: tuple[FormattedName, ...] = ()  # Children counted as present because their guardian votes.
+    child_count: int = 0  # Children counted as present because their guardian votes.
+    void_proxies: tuple[tuple[FormattedName, str], ...] = ()  # (giver, defect)
+    overruled_proxies: tuple[tuple[FormattedName, str], ...] = ()  # Likewise, but counted.
+    absent_officers: tuple[str, ...] = ()  # The meeting's chair or secretary, if counted as absent.
+    vote_count: int = 0
     lists_names: bool = False
     without_vote: int = 0
     non_voter_count: int = 0
@@ -367,6 +373,7 @@ class MeetingFacts:
     is_quorum_unknown: bool = False
     notice_warning: str = ""  # for the checks; it is not printed
     has_failed: bool = False
+    is_held: bool = True  # Somebody recorded that the meeting went ahead, whatever its quorum.
     second_gap_days: int = 15
     notes: tuple[NoteFact, ...] = ()
     items: tuple[ItemFact, ...] = ()

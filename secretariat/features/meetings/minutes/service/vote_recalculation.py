@@ -10,18 +10,14 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
-from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
-from secretariat.features.meetings.queries.quorum import count_listed_quorum
-from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus
+from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Election, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.rules.electorate import Electorate
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import (
     HALF,
     Verdict,
@@ -42,11 +38,6 @@ from secretariat.features.meetings.voting.service.resolution_vote_lifecycle impo
     label_with_vote_result,
 )
 
-_CHANNEL_BY_PRESENCE = {
-    AttendanceStatus.PRESENT: VoteChannel.ROOM,
-    AttendanceStatus.REMOTE: VoteChannel.REMOTE,
-    AttendanceStatus.REPRESENTED: VoteChannel.PROXY,
-}
 WINNERS_DIFFER_MESSAGE = N_(
     "These figures would change who was elected. Check them, or write the correction below the election."
 )
@@ -199,7 +190,7 @@ def _load_voters_and_quorum(
     """Load the voters and quorum at an instant, or from the attendance list if not run live."""
     session = unit.session
     moment = queries.load_attendance_at(
-        session, meeting, resolution.part, at, meeting.held_on, resolution.agenda_item_id
+        session, meeting, resolution.part, at, meeting.held_on, resolution.agenda_item_id, from_list=True
     )
     live_meeting = live_meeting_queries.load_live_meeting_record(session, meeting.id)
     if live_meeting is not None and live_meeting.closed_at is not None and at > live_meeting.closed_at:
@@ -208,15 +199,4 @@ def _load_voters_and_quorum(
     voters = queries.load_electorate(session, meeting, moment, resolution_id=resolution.id)
     reason = VoteFigures.from_json(resolution.figures).quorum.reason if resolution.figures else ""
     quorum = copy_fields(QuorumSnapshot, moment.quorum, reason=reason)
-    if live_meeting is not None and live_meeting.opened_at is not None:
-        return voters, quorum
-    channels = {
-        row.party_id: _CHANNEL_BY_PRESENCE[row.presence]
-        for row in meeting_queries.load_attendance_records(session, meeting.id)
-        if row.party_id is not None and row.party_id in voters.electors and row.presence in _CHANNEL_BY_PRESENCE
-    }
-    # The vote may have another base than the opening, so the list is counted by the vote's own rules.
-    statutes = load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
-    figures = load_roll_detail(session, meeting, statutes, meeting.held_on).quorum
-    listed_quorum = count_listed_quorum(figures, meeting_queries.load_attendance_records(session, meeting.id))
-    return replace(voters, channels={**channels, **voters.channels}), replace(quorum, counted=listed_quorum.counted)
+    return voters, quorum

@@ -49,7 +49,7 @@ def create_second_meeting(
     if meeting_queries.load_meeting_statutes(unit.session, first).keeps_proxies:
         for proxy in _load_meeting_records(unit, Proxy, first.id):
             if proxy.withdrawn_at is None and not proxy.is_given_in_session:
-                _copy_record(unit, proxy, meeting_id=second.id)
+                _copy_record(unit, proxy, meeting_id=second.id, overruled_at=None)
     new_slate_ids: dict[int | None, int | None] = {None: None}
     for election in _load_meeting_records(unit, Election, first.id):
         copied = _copy_record(

@@ -128,7 +128,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         title=N_("Members attending by video"),
         effect="quorum",
         cue="visio|a distance",
-        silence=N_("Members attending by video do not count towards the quorum."),
+        silence=N_("The chair decides whether members attending by video count towards the quorum."),
         lines=(
             s.REMOTE,
             build_extraordinary_variant(

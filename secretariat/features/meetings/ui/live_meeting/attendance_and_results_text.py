@@ -169,6 +169,8 @@ def format_quorum_progress(quorum: QuorumCount) -> str:
 def format_uncounted_remote(quorum: QuorumCount) -> str:
     """Explain why members on video are missing from the count; empty if none are."""
     is_left_out = quorum.remote and not quorum.counts_remote
+    if is_left_out and quorum.video_counts is not None:
+        return _("By decision of the chair, the members on video do not count for the quorum.")
     return _("Under your statutes, members on video do not count.") if is_left_out else ""
 
 

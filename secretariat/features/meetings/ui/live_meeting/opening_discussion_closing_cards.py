@@ -167,7 +167,12 @@ class OpeningCard(CardPanel):
         is_open = live.is_open
         self.title.setText(_("Officers of the meeting") if is_open else _("Start the meeting"))
         if quorum.threshold is None:
-            self.strip.set_result("ok", _("No quorum is required"), format_quorum_margin(quorum))
+            title = (
+                _("No quorum is required")
+                if live.detail.statutes.specifies("quorum")
+                else _("No quorum rule is recorded")
+            )
+            self.strip.set_result("neutral", title, format_quorum_margin(quorum))
         elif quorum.is_in_doubt:
             self.strip.set_result(
                 "warn",
@@ -203,7 +208,7 @@ class OpeningCard(CardPanel):
         )
         self.advance.setVisible(not is_open and live.can_import_votes)
         is_sure = quorum.is_reached and not quorum.is_in_doubt
-        shown = {self.open: is_sure, self._key: is_sure, self.anyway: not is_sure, self.failed: not quorum.is_reached}
+        shown = {self.open: is_sure, self._key: is_sure, self.anyway: not is_sure, self.failed: not is_sure}
         for widget in sorted(shown, key=shown.__getitem__):  # Hide first: all at once would widen the window.
             widget.setVisible(not is_open and shown[widget])
         self.open.setEnabled(is_sure)

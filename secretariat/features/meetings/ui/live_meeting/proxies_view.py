@@ -22,7 +22,12 @@ from secretariat.core.text_normalization import capitalise_first, search_key
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.proxies.rows import ProxiesDetail, ProxyRow
-from secretariat.features.meetings.proxies.rules import ASSIGNABLE_STATUSES, PROXY_STATUS_LABELS, ProxyStatus
+from secretariat.features.meetings.proxies.rules import (
+    ASSIGNABLE_STATUSES,
+    PROXY_STATUS_LABELS,
+    WAIVABLE_DEFECTS,
+    ProxyStatus,
+)
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules import Reason
 from secretariat.features.meetings.text import format_vote_count
@@ -104,7 +109,11 @@ def build_proxy_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="standing",
             title=lambda: pgettext("proxy", "Standing"),
-            text=lambda row: capitalise_first(_(PROXY_STATUS_LABELS[row.standing])),
+            text=lambda row: (
+                _("Counted anyway")
+                if row.waived and row.standing in COUNTING_STATUSES
+                else capitalise_first(_(PROXY_STATUS_LABELS[row.standing]))
+            ),
             kind="pill",
             width=300,
             max_width=300,
@@ -197,6 +206,8 @@ class ProxiesView(MeetingSubview, ScanHandler):
             picker.max_rows = 3
         self.withdraw = button(_("Withdraw"), icon="back", on=self._withdraw)
         self.remove = button(_("Delete (entered by mistake)"), "quiet", icon="trash", on=self._remove)
+        self.overrule = button(_("Count anyway"), on=self._overrule)
+        self.overrule.hide()
         foot = row(
             (self.target, 1),
             (self.withdraw, Qt.AlignmentFlag.AlignTop),
@@ -205,7 +216,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         )
         table.setMinimumHeight(self._context.theme.px(_MIN_TABLE_HEIGHT))
         page = Panel("window", margins=(24, 12, 24, 16), spacing=12)
-        page.add(entry_card, self.warnings_strip, row(self.chips, None), (table, 1), foot)
+        page.add(entry_card, self.warnings_strip, row(self.chips, None, self.overrule), (table, 1), foot)
         self.body.setContentsMargins(0, 0, 0, 0)
         self.body.addWidget(ScrollColumn(page))
 
@@ -238,7 +249,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
             self._clear()
             self.status_strip.hide()
         self._meeting_id, self._detail = detail.id, detail
-        self.dated.set_value(detail.today)
+        self.dated.set_value(detail.today if detail.today <= detail.held_on else None)
         self.received.set_value(detail.today)
         # The day of receipt matters only after the last day for proxies.
         set_shown(self._received_box, detail.proxies_due_on is not None and detail.proxies_due_on < detail.today)
@@ -257,11 +268,14 @@ class ProxiesView(MeetingSubview, ScanHandler):
         for picker in (self.giver, self.holder, self.target):
             picker.finder = finder
         snapshot = data.live_detail.snapshot()
+        present_ids = set(snapshot.present)
+        if not data.live_detail.movements and self._detail.held_on < self._detail.today:
+            present_ids = {party_id for party_id, _mode, _person in data.live_detail.premarked}
         giver_ids = {proxy.giver_id for proxy in self.model.rows}
         self.giver.last = lambda: giver_ids
-        has_attendees = bool(snapshot.present)
+        has_attendees = bool(present_ids)
         # Once check-in has started, a proxy can be assigned only to someone present.
-        self.target.keep = snapshot.present.__contains__ if has_attendees else None
+        self.target.keep = present_ids.__contains__ if has_attendees else None
         self.model.replace(proxies.rows)
         self.chips.set_counts(
             {
@@ -314,6 +328,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self.target.setEnabled(status in ASSIGNABLE_STATUSES)
         self.withdraw.setEnabled(status is not None and status is not ProxyStatus.WITHDRAWN)
         self.remove.setEnabled(status is not None)
+        self.overrule.setVisible(status in WAIVABLE_DEFECTS)
 
     # Typing
 
@@ -459,6 +474,12 @@ class ProxiesView(MeetingSubview, ScanHandler):
         chosen = self.table.select_action_row()
         if chosen is not None:
             self._run_action(lambda: self._app.proxies.withdraw(chosen.id, version=chosen.version))
+
+    @needs(Permission.SECRETARIAT)
+    def _overrule(self) -> None:
+        chosen = self.table.select_action_row()
+        if chosen is not None:
+            self._run_action(lambda: self._app.proxies.overrule(chosen.id, chosen.version))
 
     @needs(Permission.SECRETARIAT)
     def _remove(self) -> None:

@@ -122,6 +122,8 @@ class QuorumPanel(Panel):
         caption = live_meeting_text.format_quorum_caption(quorum)
         if quorum.threshold is None:
             self.pill.set_state(_("No quorum"), "neutral", "none")
+        elif quorum.is_in_doubt:
+            self.pill.set_state(_("To check"), "warn", "act")
         elif quorum.is_reached:
             self.pill.set_state(_("Reached"), "ok", "done")
         else:

@@ -15,8 +15,9 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import ASSEMBLIES, PARAMETERS, MeetingKind, StatuteRuleGroup, Statutes
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
+from secretariat.features.meetings.live_meeting.listed_attendance import load_listed_snapshot
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, QuorumCount
+from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries import electoral_roll as rolls
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
@@ -70,9 +71,19 @@ def find_slate_resolution(session: Session, election_id: int) -> Resolution | No
 
 
 def load_attendance_at(
-    session: Session, meeting: Meeting, part: AssemblyPart, at: datetime, today: date, item_id: int | None = None
+    session: Session,
+    meeting: Meeting,
+    part: AssemblyPart,
+    at: datetime,
+    today: date,
+    item_id: int | None = None,
+    *,
+    from_list: bool = False,
 ) -> PresenceSnapshot:
-    """Load attendance at an instant, with the quorum required for a meeting part or agenda item (AG-22)."""
+    """Load attendance at an instant, with the quorum required for a meeting part or agenda item (AG-22).
+
+    With ``from_list``, a meeting that was not opened is counted from its attendance list.
+    """
     detail = live_meeting_queries.load_live_meeting_detail(session, meeting, now=at, today=today, reads_codes=False)
     detail = detail.with_roll_at(at)
     part_statutes = load_statutes_for_part(session, meeting, part, item_id)
@@ -81,25 +92,31 @@ def load_attendance_at(
         figures = rolls.load_roll_detail(session, meeting, rules, today).as_of(at).quorum
         detail = replace(detail, statutes=rules, figures=figures)
     detail = add_advance_voters(session, detail)
-    moment = detail.snapshot(at)
+
+    def take_snapshot(source: LiveMeetingDetail) -> PresenceSnapshot:
+        is_listed = from_list and source.opened_at is None
+        return load_listed_snapshot(session, meeting, source) if is_listed else source.snapshot(at)
+
+    moment = take_snapshot(detail)
     if meeting.kind is MeetingKind.COMMISSION and item_id is not None:
         of_item = select(Resolution.id).where(Resolution.agenda_item_id == item_id)
         if recused_ids := frozenset(
             session.scalars(select(Recusal.party_id).where(Recusal.resolution_id.in_(of_item)))
         ):
-            return replace(moment, quorum=_compute_quorum_without(session, meeting, detail, recused_ids, at, today))
+            remaining = _exclude_recused(session, meeting, detail, recused_ids, at, today)
+            return replace(moment, quorum=take_snapshot(remaining).quorum)
     return moment
 
 
-def _compute_quorum_without(
+def _exclude_recused(
     session: Session,
     meeting: Meeting,
     detail: LiveMeetingDetail,
     recused_ids: frozenset[int],
     at: datetime,
     today: date,
-) -> QuorumCount:
-    """Compute a commission's quorum, leaving recused members out of both base and count (NET-35)."""
+) -> LiveMeetingDetail:
+    """Leave a commission's recused members out of both the base and the count of its quorum (NET-35)."""
     entries = rolls.load_roll_detail(session, meeting, detail.statutes, today).as_of(at).entries
     figures = compute_quorum_figures((entry for entry in entries if entry.party_id not in recused_ids), detail.statutes)
     figures = replace(
@@ -109,7 +126,7 @@ def _compute_quorum_without(
         non_voter_ids=detail.figures.non_voter_ids - recused_ids,
     )
     electors = tuple(elector for elector in detail.electors if elector.party_id not in recused_ids)
-    return replace(detail, electors=electors, figures=figures).snapshot(at).quorum
+    return replace(detail, electors=electors, figures=figures)
 
 
 def add_advance_voters(session: Session, detail: LiveMeetingDetail) -> LiveMeetingDetail:

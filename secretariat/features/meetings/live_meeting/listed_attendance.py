@@ -1,0 +1,92 @@
+"""Read a ticked attendance list as arrivals at the opening, so that the rules of the sitting apply to it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.text_normalization import is_same_name, name_key
+from secretariat.features.meetings import queries
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MovementRow
+from secretariat.features.meetings.live_meeting.rules import (
+    ATTENDANCE_BY_MODE,
+    MovementKind,
+    PresenceSnapshot,
+    count_quorum,
+)
+from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.rules import HELD_MEETING_STATES, AttendanceStatus, MinutesState
+
+MODE_BY_ATTENDANCE = {presence: mode for mode, presence in ATTENDANCE_BY_MODE.items()}
+
+
+def load_listed_snapshot(session: Session, meeting: Meeting, detail: LiveMeetingDetail) -> PresenceSnapshot:
+    """Compute the attendees, valid proxies and quorum of a meeting from its attendance list."""
+    rows = queries.load_attendance_records(session, meeting.id)
+    # A list has no hours: whatever was entered, and whenever, holds for the whole meeting.
+    times = [detail.now]
+    for proxy in detail.proxies:
+        times += filter(None, (proxy.received_at, proxy.withdrawn_at, proxy.overruled_at))
+        times += (assignment.at for assignment in proxy.assignments)
+    at = max(times)
+    arrivals = tuple(
+        MovementRow(id=0, party_id=row.party_id, name=row.name, person="", kind=MovementKind.ARRIVED, mode=mode, at=at)
+        for row in rows
+        if row.party_id is not None and (mode := MODE_BY_ATTENDANCE.get(row.presence))
+    )
+    is_over = bool(arrivals) and (
+        meeting.held_on < detail.meeting.today
+        or meeting.state in HELD_MEETING_STATES
+        or meeting.minutes_state is not MinutesState.NONE
+    )
+    listed = replace(
+        detail,
+        movements=arrivals,
+        opened_at=at if is_over else None,
+        closed_at=None,
+        president_id=_find_chair_id(detail),
+    )
+    snapshot = listed.snapshot(at, is_over=is_over)
+    if not counts_list_only(session, meeting):
+        return snapshot
+    present = {_get_key(row): MODE_BY_ATTENDANCE[row.presence] for row in rows if row.presence in MODE_BY_ATTENDANCE}
+    holders = match_listed_holders(rows)
+    return replace(
+        snapshot,
+        evaluated_proxies=(),
+        all_represented=holders,
+        represented={giver: holder for giver, holder in holders.items() if giver in snapshot.electors},
+        quorum=count_quorum(detail.figures, {_get_key(row): row.votes for row in rows}, present, holders),
+    )
+
+
+def counts_list_only(session: Session, meeting: Meeting) -> bool:
+    """Return whether the list itself says who is represented, as in short minutes and in old finished ones."""
+    return meeting.quorum_counts_list_only or queries.is_short_minutes_started(session, meeting.id)
+
+
+def match_listed_holders(rows: Sequence[Attendance]) -> dict[int, int]:
+    """Map each party listed as represented to the attendee named as holder, or else to itself."""
+    present = [row for row in rows if row.presence in MODE_BY_ATTENDANCE]
+    keys = {name_key(name): _get_key(row) for row in present for name in (row.organisation, row.name) if name}
+    return {
+        row.party_id: keys.get(name_key(row.represented_by), row.party_id)
+        for row in rows
+        if row.party_id is not None and row.presence is AttendanceStatus.REPRESENTED
+    }
+
+
+def _get_key(row: Attendance) -> int:
+    return row.party_id or -row.id  # A guest has no party id.
+
+
+def _find_chair_id(detail: LiveMeetingDetail) -> int | None:
+    """Find who receives the blank proxies: the chair named in the minutes, else the president."""
+    chair = detail.meeting.minutes.chaired_by
+    if not (chair and detail.proxies):
+        return detail.president_id
+    matches = [elector for elector in detail.electors if is_same_name(chair, elector.name)]
+    matches += [elector for elector in detail.electors if is_same_name(chair, elector.representative)]
+    return matches[0].party_id if matches else detail.president_id

@@ -1,0 +1,123 @@
+"""Write the proxies of a meeting, and keep a ticked attendance list in line with them."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import contextmanager
+from datetime import date
+
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.meetings import queries
+from secretariat.features.meetings.live_meeting.listed_attendance import (
+    counts_list_only,
+    load_listed_snapshot,
+    match_listed_holders,
+)
+from secretariat.features.meetings.live_meeting.queries import find_last_movement_time, load_live_meeting_record
+from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.proxies.queries import (
+    compute_proxy_deadline,
+    load_assignment_records,
+    load_proxy_records,
+)
+from secretariat.features.meetings.queries.quorum import load_counting_detail
+from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.service.base_and_state_checks import check_minutes_not_signed
+from secretariat.features.members.models import Party
+
+
+def add_proxy(unit: WriteUnit, meeting: Meeting, command: RecordProxy, today: date) -> Proxy:
+    """Store a proxy. Typing it after the day of the meeting does not make it late."""
+    received_at = command.received_at or unit.now
+    if command.received_at is None and meeting.held_on < today and is_listed(unit, meeting):
+        due_at = compute_proxy_deadline(meeting, queries.load_meeting_statutes(unit.session, meeting))
+        received_at = due_at or received_at
+    return unit.add(copy_fields(Proxy, command, received_at=received_at, instructions=dict(command.instructions)))
+
+
+def delete_proxy(unit: WriteUnit, proxy: Proxy) -> None:
+    for assignment in load_assignment_records(unit.session, proxy.id):
+        unit.delete(assignment)
+    unit.delete(proxy)
+
+
+def delete_given_proxies(unit: WriteUnit, meeting: Meeting, giver_ids: Collection[int | None]) -> None:
+    """Delete the proxies that some parties gave and did not withdraw."""
+    for proxy in load_proxy_records(unit.session, meeting.id):
+        if proxy.giver_id in giver_ids and proxy.withdrawn_at is None:
+            delete_proxy(unit, proxy)
+
+
+def set_proxy_holder(unit: WriteUnit, meeting: Meeting, giver_ids: Sequence[int], holder_id: int, today: date) -> None:
+    """Give the proxies of some parties to a holder, in place of any that they gave to somebody else."""
+    if not is_listed(unit, meeting) or counts_list_only(unit.session, meeting):
+        raise UserError(N_("Enter this proxy where the attendance was recorded: in the sitting or the meeting notes."))
+    proxies = [proxy for proxy in load_proxy_records(unit.session, meeting.id) if proxy.withdrawn_at is None]
+    for giver_id in giver_ids:
+        if {proxy.holder_id for proxy in proxies if proxy.giver_id == giver_id} != {holder_id}:
+            delete_given_proxies(unit, meeting, [giver_id])
+            add_proxy(unit, meeting, RecordProxy(meeting_id=meeting.id, giver_id=giver_id, holder_id=holder_id), today)
+
+
+def is_listed(unit: WriteUnit, meeting: Meeting) -> bool:
+    """Return whether the attendance of a meeting is a list of ticks, rather than that of a sitting."""
+    sitting = load_live_meeting_record(unit.session, meeting.id)
+    return sitting is None or sitting.opened_at is None or find_last_movement_time(unit.session, meeting.id) is None
+
+
+@contextmanager
+def changing_attendance(unit: WriteUnit, meeting: Meeting, today: date) -> Iterator[None]:
+    """Allow a change of ticks or proxies, then list as represented exactly those whose proxy counts."""
+    check_minutes_not_signed(meeting)
+    if meeting.quorum_counts_list_only:
+        _convert_listed_holders(unit, meeting, today)
+    yield
+    unit.session.flush()
+    if is_listed(unit, meeting) and not counts_list_only(unit.session, meeting):
+        _mark_represented(unit, meeting, today)
+
+
+def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    rows = {row.party_id: row for row in queries.load_attendance_records(unit.session, meeting.id)}
+    holders: dict[int | None, str] = {}
+    if rows and (records := {record.id: record for record in load_proxy_records(unit.session, meeting.id)}):
+        detail = load_counting_detail(unit.session, meeting, today)
+        for proxy in load_listed_snapshot(unit.session, meeting, detail).evaluated_proxies:
+            if proxy.counts and proxy.holder_id is not None:
+                holders[proxy.giver_id] = records[proxy.proxy_id].holder_name or unit.get(Party, proxy.holder_id).name
+        for elector in detail.electors:
+            if elector.party_id in holders and elector.party_id not in rows:
+                rows[elector.party_id] = Attendance(
+                    meeting_id=meeting.id,
+                    party_id=elector.party_id,
+                    name=elector.name,
+                    organisation=elector.representative,
+                    votes=elector.votes,
+                )
+    for party_id, row in rows.items():
+        row.represented_by = holders.get(party_id, "")
+        if party_id in holders:
+            row.presence = AttendanceStatus.REPRESENTED
+        elif row.presence is AttendanceStatus.REPRESENTED:
+            row.presence = AttendanceStatus.ABSENT
+    unit.session.add_all(rows.values())
+
+
+def _convert_listed_holders(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Record as proxies the holders typed in old finished minutes, now that their attendance is being corrected."""
+    meeting.quorum_counts_list_only = False
+    rows = queries.load_attendance_records(unit.session, meeting.id)
+    names = {row.party_id: row.represented_by for row in rows}
+    holders = match_listed_holders(rows)
+    delete_given_proxies(unit, meeting, holders.keys())
+    for giver_id, holder_id in holders.items():
+        proxy = add_proxy(unit, meeting, RecordProxy(meeting_id=meeting.id, giver_id=giver_id), today)
+        if holder_id in names and holder_id != giver_id:
+            proxy.holder_id = holder_id
+        else:
+            proxy.holder_name = names[giver_id]
