@@ -144,6 +144,13 @@ class MeetingsRoute(Route):
 
 
 @dataclass(frozen=True)
+class TaskMeetingRoute(MeetingsRoute):
+    """Show the meeting that left a task."""
+
+    meeting_id: int
+
+
+@dataclass(frozen=True)
 class CommitteesRoute(MeetingsRoute):
     """Show the board and the bureau. ``asks_officers`` also opens the form that names the first officers."""
 

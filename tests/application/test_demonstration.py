@@ -208,8 +208,8 @@ def test_minutes_go_through_every_step_to_the_register(shown: Application) -> No
 def test_decisions_are_followed_up_and_some_are_late(shown: Application) -> None:
     rows = shown.decisions.decisions()
     assert len({row.reference for row in rows}) == len(rows) == 8
-    assert any(row.is_late for row in rows)
-    assert sum(row.closed_on is not None for row in rows) == 1
+    assert any(task.meeting_id and task.due_on and task.due_on < shown.today for task in shown.notes.tasks())
+    assert sum(task.meeting_id is not None for task in shown.notes.tasks(done=True)) == 1
 
 
 def test_this_years_assembly_is_prepared(shown: Application) -> None:

@@ -39,7 +39,7 @@ import secretariat.features.grants.ui.forms
 import secretariat.features.ledger.ui.shared.payment_means_picker
 import secretariat.features.mail.ui.outbox_actions
 import secretariat.features.mail.ui.template_list
-import secretariat.features.meetings.ui.decisions_view
+import secretariat.features.meetings.ui.decisions_page
 import secretariat.features.meetings.ui.election_setup_dialog
 import secretariat.features.meetings.ui.live_meeting.actions
 import secretariat.features.meetings.ui.live_meeting.current_item_pane
@@ -342,14 +342,11 @@ def edit_election(window: MainWindow) -> int:
 
 
 def edit_decision(window: MainWindow) -> int:
-    page = get_meetings_page(window)
-    page.go_to_step("decisions")
+    window.show_page("decisions")
     settle(window)
-    page.decisions.show_meeting(None)
-    settle(window)
-    line = page.decisions.table.shown_rows()[0]
-    page.decisions.table.activated_row.emit(line)
-    return int(line.id)
+    page: Any = window.page("decisions")
+    page.edit(page.rows[0])
+    return int(page.rows[0].id)
 
 
 def edit_in_bodies(which: str) -> Open:
@@ -585,7 +582,7 @@ EDITORS = (
         letter="1",
     ),
     Edited(
-        form_source=secretariat.features.meetings.ui.decisions_view,
+        form_source=secretariat.features.meetings.ui.decisions_page,
         tab="meetings",
         kind=MeetingDecision,
         typed="text",

@@ -53,7 +53,7 @@ def test_f1_on_a_general_assembly_opens_the_page_of_its_step(club: MainWindow) -
     club.show_help()
     assert club.help_window.page_name == "ag-preparer"
     page = club.current_page()
-    for view, name in ((page.proxies, "ag-pouvoirs"), (page.decisions, "compte-rendu")):
+    for view, name in ((page.proxies, "ag-pouvoirs"), (page.short_minutes, "compte-rendu")):
         page.right.setCurrentWidget(view)
         club.show_help()
         assert club.help_window.page_name == name

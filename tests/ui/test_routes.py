@@ -30,7 +30,7 @@ from secretariat.features.invoices.routes import InvoiceRoute, SendInvoicesRoute
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.routes import MailingRoute
-from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute, MeetingStep
+from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.member_directory.routes import MessageListedMembersRoute
 from secretariat.features.members.rules import Channel
 from secretariat.features.press.service import PressService
@@ -121,14 +121,6 @@ def test_every_route_of_a_page_with_several_is_named_by_that_page() -> None:
         own = [kind for kind in spec.routes[0].__subclasses__() if kind not in elsewhere | BY_HOOK]
         assert own
         assert not [kind.__name__ for kind in own if f"{kind.__name__}(" not in source]
-
-
-def test_the_late_decisions_are_shown_with_their_filter(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.go_to(DecisionsRoute(only_late=True))
-    hands.wait()
-    page: Any = opened.page("decisions")
-    assert opened.current_page() is page
-    assert page.chips.current() == "late"
 
 
 @pytest.mark.parametrize("step", [step for step in MeetingStep if step is not MeetingStep.PREPARE])

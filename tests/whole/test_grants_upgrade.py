@@ -5,36 +5,23 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date
 from pathlib import Path
-from typing import Any
 
 import pytest
 import sqlalchemy as sa
 
 from secretariat.application import Application
-from secretariat.db.store import Store
 from secretariat.features.grants.rules import GrantStepKind
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
-from tests.helpers.revisions import create_at_revision
+from tests.helpers.old_rows import insert_row, open_upgraded
 
 pytestmark = pytest.mark.slow  # upgrades of old files
 
-_ANY = {bool: False, int: 0, str: "", date: date(2025, 1, 1)}
 _GRANT = {"funder_id": 1, "action_id": 1, "aid": "money", "year_from": 2025, "gap_percent": 10, "asked": 100}
 
 
-def _insert(connection: sa.Connection, name: str, /, **given: Any) -> None:
-    table = sa.Table(name, sa.MetaData(), autoload_with=connection, resolve_fks=False)
-    needed = [
-        column for column in table.columns if not (column.nullable or column.server_default or column.primary_key)
-    ]
-    values = {column.name: _ANY[column.type.python_type] for column in needed}
-    values |= {column.name: 1 for column in needed if column.foreign_keys or column.name == "version"}
-    connection.execute(table.insert().values(values | given))
-
-
 def _fill(connection: sa.Connection) -> None:
-    _insert(
+    insert_row(
         connection,
         "association",
         time_zone="Europe/Paris",
@@ -45,21 +32,21 @@ def _fill(connection: sa.Connection) -> None:
         departements="[]",
         enabled_features='["grants"]',
     )
-    _insert(connection, "books_lock", until=date(2025, 12, 31), last_line_id=9)
-    _insert(connection, "funder", name="Région", papers="{}")
-    _insert(connection, "task", text="Animation")
-    _insert(connection, "bank_account")
-    _insert(connection, "bank_statement")
+    insert_row(connection, "books_lock", until=date(2025, 12, 31), last_line_id=9)
+    insert_row(connection, "funder", name="Région", papers="{}")
+    insert_row(connection, "task", text="Animation")
+    insert_row(connection, "bank_account")
+    insert_row(connection, "bank_statement")
     lines = (
         (date(2025, 4, 15), 300_000, "grant"),
         (date(2025, 6, 2), -42_000, "other"),
         (date(2026, 2, 3), 70_000, "grant"),
     )
     for line_id, (day, amount, heading) in enumerate(lines, 1):
-        _insert(connection, "bank_line", booked_on=day, amount=amount, fingerprint=str(line_id))
-        _insert(connection, "bank_match", line_id=line_id, kind="classed", amount=amount, heading=heading)
-    _insert(connection, "subsidy", **_GRANT, year_to=2025, granted=500_000, answers='{"gap:2": "Un poste"}')
-    _insert(connection, "subsidy", **_GRANT, year_to=2026, granted=200_001, answers="{}")
+        insert_row(connection, "bank_line", booked_on=day, amount=amount, fingerprint=str(line_id))
+        insert_row(connection, "bank_match", line_id=line_id, kind="classed", amount=amount, heading=heading)
+    insert_row(connection, "subsidy", **_GRANT, year_to=2025, granted=500_000, answers='{"gap:2": "Un poste"}')
+    insert_row(connection, "subsidy", **_GRANT, year_to=2026, granted=200_001, answers="{}")
     for subsidy_id, kind, day, amount, line_id in (
         (1, "decision", date(2025, 3, 15), None, None),
         (1, "advance", None, 300_000, 1),
@@ -69,33 +56,17 @@ def _fill(connection: sa.Connection) -> None:
         (2, "advance", date(2026, 9, 1), 60_000, None),
         (2, "advance", None, 60_000, None),
     ):
-        _insert(
+        insert_row(
             connection, "subsidy_step", subsidy_id=subsidy_id, kind=kind, done_on=day, amount=amount, line_id=line_id
         )
     for expense_id, (nature, paid) in enumerate((("62", 42_000), ("64", 900_000), ("68", 0)), 1):
-        _insert(connection, "expense", label=nature, year=2025, nature=nature, paid=paid)
-        _insert(connection, "expense_share", expense_id=expense_id, percent=50, planned=10_000)
+        insert_row(connection, "expense", label=nature, year=2025, nature=nature, paid=paid)
+        insert_row(connection, "expense_share", expense_id=expense_id, percent=50, planned=10_000)
 
 
 @pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
-def upgraded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> Iterator[Application]:
-    target = str(tmp_path / "old.secretariat")
-    if request.param == "postgresql":
-        import psycopg
-
-        server = request.getfixturevalue("server")
-        target = server.format(name="oldgrants")
-        with psycopg.connect(server.format(name="postgres"), autocommit=True) as connection:
-            connection.execute("CREATE DATABASE oldgrants TEMPLATE template0")
-    with monkeypatch.context() as patch:
-        create_at_revision("0032", target, tmp_path, patch)
-        store = Store.open(target)
-        with store.engine.execution_options(secretariat_write=True).begin() as connection:
-            _fill(connection)
-        store.close()
-    app = Application(Store.open(target))
-    yield app
-    app.close_without_backup()
+def upgraded(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Application]:
+    yield from open_upgraded("0032", _fill, tmp_path, request)
 
 
 def test_grants_keep_their_figures_and_the_book_gains_only_what_it_lacked(upgraded: Application) -> None:

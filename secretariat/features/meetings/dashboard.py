@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
@@ -14,11 +14,10 @@ from secretariat.core.routes import CommitteesRoute, MeetingsRoute, Route, Statu
 from secretariat.features.association.rules import ASSEMBLIES, Territory
 from secretariat.features.committees.rows import DeclarationRow
 from secretariat.features.committees.rules import compute_declaration_deadline
-from secretariat.features.meetings.decisions.rows import DecisionRow
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
 from secretariat.features.meetings.planning.text import format_deadline_rule, format_deadline_status
-from secretariat.features.meetings.routes import DecisionsRoute, LiveMeetingRoute, MeetingRoute, MeetingStep
+from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules import LOCKED_MINUTES, MeetingState, MinutesState
 from secretariat.features.meetings.statutes.rows import StatutesInterview
@@ -52,14 +51,14 @@ _ICON_AND_TITLE_BY_STEP = {
 
 
 def load_meeting_todos(app: Application, today: date) -> Iterator[TodoItem]:
-    """Yield to-do items for today's meetings, the convocations to send, other deadlines and late decisions."""
+    """Yield to-do items for today's meetings, the convocations to send and other deadlines."""
     meetings = app.meetings.meetings()
     yield from iter_live_meeting_todos(meetings, today)
     for meeting in list_meetings_to_convene(meetings, today):
         count = meeting.unconvened_count or app.meetings.recipient_count(meeting.id)
         if item := build_convocation_todo(app.meetings.detail(meeting.id), count, today):
             yield item
-    yield from iter_preparation_todos(app.planning.plans(), app.decisions.overdue_decisions(today), today)
+    yield from iter_preparation_todos(app.planning.plans())
 
 
 def list_meetings_to_convene(meetings: tuple[MeetingRow, ...], today: date) -> list[MeetingRow]:
@@ -139,10 +138,8 @@ def build_convocation_todo(meeting: MeetingDetail, count: int, today: date) -> T
     )
 
 
-def iter_preparation_todos(
-    plans: Iterable[MeetingPlan], late_decisions: Sequence[DecisionRow], today: date
-) -> Iterator[TodoItem]:
-    """Yield to-do items for meeting deadlines that are missed or within a week, and for late decisions.
+def iter_preparation_todos(plans: Iterable[MeetingPlan]) -> Iterator[TodoItem]:
+    """Yield to-do items for meeting deadlines that are missed or within a week.
 
     Sending the convocations has its own item.
     """
@@ -150,22 +147,6 @@ def iter_preparation_todos(
         for deadline in plan.deadlines:
             if deadline.step in _ICON_AND_TITLE_BY_STEP and not deadline.is_advisory and _is_due(deadline):
                 yield _build_deadline_todo(plan, deadline)
-    if late_decisions:
-        first = late_decisions[0]
-        yield TodoItem(
-            key="decisions",
-            urgency=Urgency.URGENT,
-            icon="clock",
-            tone="bad",
-            title=ngettext("{count} decision is overdue", "{count} decisions are overdue", len(late_decisions)),
-            detail=join_details(first.text.split("\n")[0], first.responsible),
-            when=_("since {day}", day=locale_formatting.format_short_day_month(first.due_on, today))
-            if first.due_on
-            else "",
-            is_late=True,
-            verb=_("Follow up"),
-            route=DecisionsRoute(only_late=True),
-        )
 
 
 def _is_due(deadline: MeetingDeadline) -> bool:

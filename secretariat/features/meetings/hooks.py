@@ -212,9 +212,9 @@ PAGES.add(
 
 
 def _load_decisions_page() -> Callable[[UiContext], Page]:
-    from secretariat.features.meetings.ui.decisions_view import DecisionsView
+    from secretariat.features.meetings.ui.decisions_page import DecisionsPage
 
-    return DecisionsView
+    return DecisionsPage
 
 
 PAGES.add(

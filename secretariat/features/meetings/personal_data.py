@@ -181,9 +181,7 @@ PERSONAL_DATA_SPECS = (
         (
             kept_column(MeetingDecision.reference, N_("Reference")),
             kept_column(MeetingDecision.text, N_("Text")),
-            kept_column(MeetingDecision.state, N_("State")),
             pseudonym_column(MeetingDecision.responsible),
-            kept_column(MeetingDecision.outcome),
         ),
         whose=(MeetingDecision.person_id,),
     ),

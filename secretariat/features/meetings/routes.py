@@ -23,7 +23,6 @@ class MeetingStep(enum.StrEnum):
     VOTE = "vote"
     MINUTES = "minutes"
     DECISIONS = "decisions"
-    FOLLOW = "follow"
 
 
 @dataclass(frozen=True)
@@ -41,7 +40,6 @@ class MeetingRoute(MeetingsRoute):
 
     meeting_id: int | None = None
     step: MeetingStep = MeetingStep.PREPARE
-    decision_id: int | None = None
     quoted: MinutesQuote | None = None
 
 
@@ -67,9 +65,10 @@ class CertifiedExtractRoute(MeetingsRoute):
 
 @dataclass(frozen=True)
 class DecisionsRoute(MeetingsRoute):
-    """List the decisions of all meetings, optionally only the late ones."""
+    """List the decisions of all meetings, and select one decision or the first of a meeting."""
 
-    only_late: bool = False
+    decision_id: int | None = None
+    meeting_id: int | None = None
 
 
 class MinuteBookRoute(MeetingsRoute):

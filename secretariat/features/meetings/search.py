@@ -29,7 +29,7 @@ from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.minutes.queries import load_rendered_minutes
 from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
 from secretariat.features.meetings.models import Annex, Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
-from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
+from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules import HELD_MEETING_STATES, LOCKED_MINUTES, MeetingState, MinutesState
 from secretariat.features.meetings.text import format_minutes_state
 from secretariat.features.meetings.voting.models import Resolution
@@ -130,19 +130,18 @@ def iter_decision_entries(session: Session, _now: datetime, _today: date) -> Ite
     )
     for decision, person in session.execute(query):
         meeting = meetings_by_id[decision.meeting_id]
-        detail = join_details(person or decision.responsible, _(decision.state.label).lower())
+        detail = person or decision.responsible or meeting.source.title
         yield SearchEntry(
             SearchGroup.DECISIONS,
-            MeetingRoute(meeting.id, MeetingStep.DECISIONS, decision.id),
+            DecisionsRoute(decision.id),
             meeting.source,
-            text=f"{decision.text}\n{decision.outcome}".strip(),
+            text=decision.text,
             detail=detail,
             day=meeting.day,
             codes=(decision.reference,),
             facts=detail,
             about=join_details(meeting.source.title, _("Decisions")),
             heading=join_details(decision.reference, detail),
-            state=_(decision.state.label),
         )
     outcomes: dict[tuple[int, str], str] = {}
     for load_outcomes in RESOLUTION_OUTCOMES.enabled(load_enabled_features(session)):

@@ -47,7 +47,7 @@ class Objective(Record):
 
 
 class Task(Record):
-    """Store a to-do item, optionally about a party. An empty ``assignee`` means everybody.
+    """Store a to-do item, optionally about a party or left by a meeting. An empty ``assignee`` means everybody.
 
     ``done_at`` is when it was closed, as done or as dropped. ``progress`` is a note written on ``progress_on``.
     """
@@ -58,6 +58,8 @@ class Task(Record):
         ForeignKey("party.id"), index=True, default=None, info=DELETE_WITH_PARTY
     )
     note_id: Mapped[int | None] = mapped_column(ForeignKey("note.id"), index=True, default=None)
+    meeting_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), index=True, default=None)
+    decision_id: Mapped[int | None] = mapped_column(ForeignKey("decision.id"), index=True, default=None)
     text: Mapped[str]
     due_on: Mapped[date | None] = mapped_column(default=None)
     author: Mapped[str] = mapped_column(default="")

@@ -35,6 +35,7 @@ class TaskRow:
     version: int
     party_id: int | None
     party: str
+    meeting_id: int | None
     text: str
     due_on: date | None
     author: str

@@ -101,9 +101,7 @@ def test_the_register_is_listed_printed_and_verified(run: Run, demo: Path, tmp_p
 
 def test_decisions_are_listed(run: Run, demo: Path) -> None:
     rows = json.loads(run("--db", demo, "decisions", "list", "--json").out)
-    still = json.loads(run("--db", demo, "decisions", "list", "--open", "--json").out)
-    assert len(still) <= len(rows)
-    assert all(row["state"] in ("to_do", "in_progress") for row in still)
+    assert {row["reference"] for row in rows if "state" not in row}
     assert run("--db", demo, "decisions", "list").code == 0
 
 

@@ -142,11 +142,14 @@ def test_open_decisions_stand_before_everything_but_the_minutes(app: Application
     prepare(app)
     previous = held(app, MeetingKind.BOARD, date(2027, 5, 3))
     app.decisions.save_decision(SaveDecision(meeting_id=previous, text="Renvoyer la charte", due_on=date(2027, 5, 20)))
+    app.decisions.save_decision(SaveDecision(meeting_id=previous, text="Bilan validé"))
+    app.decisions.save_decision(SaveDecision(meeting_id=previous, text="Acheter un micro", responsible="Léa"))
+    app.notes.finish_task(app.notes.tasks()[-1].id)
     meeting = add(app, kind=MeetingKind.BOARD, with_typical_agenda=True)
     agenda = app.meetings.detail(meeting).agenda
     assert agenda[0].title.startswith("Approbation du procès-verbal")
     assert agenda[1].title == "Suivi des décisions"
-    assert "Renvoyer la charte" in agenda[1].details
+    assert " ".join(agenda[1].details.split()) == "Renvoyer la charte (avant le 20 mai)"
 
 
 def test_items_that_were_not_voted_are_offered_to_the_next_meeting_once(app: Application) -> None:

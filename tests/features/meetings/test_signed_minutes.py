@@ -111,7 +111,6 @@ def every_write(app: Application, clock: FixedClock) -> tuple[int, Writes]:
         "an offered item": lambda: app.planning.accept_suggestions(
             AcceptAgendaSuggestions(meeting_id=meeting, keys=("approval",))
         ),
-        "decisions carried over": lambda: app.decisions.add_follow_up_item(meeting),
         "a document": lambda: app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Rapport")),
         "a document less": lambda: app.meetings.remove_document(document),
         "minutes": lambda: app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Autre")),

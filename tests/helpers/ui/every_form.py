@@ -70,7 +70,7 @@ from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.rules import MeetingState
-from secretariat.features.meetings.ui.decisions_view import DecisionEditor
+from secretariat.features.meetings.ui.decisions_page import DecisionsPage
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.current_item_pane import NewResolutionEditor
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
@@ -184,10 +184,9 @@ def in_settings(section: str, button: str) -> WindowAction:
 
 
 def in_decisions(window: MainWindow) -> None:
-    page = get_meetings_page(window)
-    page.go_to_step("decisions")
+    window.show_page("decisions")
     settle(window)
-    page.decisions.new_decision()
+    window.new_record()
 
 
 def in_scales(window: MainWindow) -> None:
@@ -513,7 +512,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
                 window, lambda page, item: page.record_actions.edit_resolution(item)
             ),
         ),
-        (DecisionEditor, in_decisions),
+        (DecisionsPage._open_editor, in_decisions),
         (
             CommitteeEditor,
             lambda window: call_on_page(window, CommitteesRoute(), lambda view: view._open_committee(None)),

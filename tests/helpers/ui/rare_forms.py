@@ -48,7 +48,6 @@ from secretariat.features.ledger.routes import FinancialReportRoute
 from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog
-from secretariat.features.meetings.ui.decisions_view import OutcomeEditor
 from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import open_become_contact_dialog
 from secretariat.features.member_directory.ui.status_and_headcount_dialogs import (
     open_readmission_dialog,
@@ -70,14 +69,13 @@ from tests.helpers.ui.forms import (
     FormBuilder,
     WindowAction,
     find_open_form,
-    get_meetings_page,
     get_members_page,
     open_charters_page,
 )
 from tests.helpers.ui.gift_forms import GIFT_OPENERS
 from tests.helpers.ui.grants import grants
 from tests.helpers.ui.project_forms import show_project
-from tests.helpers.ui.windows import settle, show_first_page
+from tests.helpers.ui.windows import settle
 
 
 def _with_values(way: WindowAction, **values: object) -> WindowAction:
@@ -179,18 +177,6 @@ def _open_new_contact(window: MainWindow) -> None:
     _make_member_opener(open_become_contact_dialog, lambda row: row.kind is PartyKind.PERSON)(window)
 
 
-def _open_outcome(window: MainWindow) -> None:
-    show_first_page(window, "meetings")
-    settle(window)
-    get_meetings_page(window).go_to_step("decisions")
-    view = get_meetings_page(window).decisions
-    settle(window)
-    view.show_meeting(None)
-    settle(window)
-    view.table.select_id(view.table.shown_rows()[0].id)
-    view._open_outcome_editor(is_done=True)
-
-
 def _open_signatures(window: MainWindow) -> None:
     page: Any = open_charters_page(window)
     page.ticked_ids = {line.id for line in page.detail.to_ask[:2]}
@@ -289,7 +275,6 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (open_readmission_dialog, _make_member_opener(open_readmission_dialog, lambda row: row.has_left)),
         (open_become_contact_dialog, _open_new_contact),
         (open_ticket_refund_form, _with_values(_open_refund, amount=Decimal(10))),
-        (OutcomeEditor, _open_outcome),
         (build_bulk_signature_form, _open_signatures),
         (
             build_withdrawal_form,

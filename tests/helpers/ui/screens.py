@@ -137,7 +137,6 @@ SCREENS: dict[str, ScreenOpener] = {
             MeetingStep.PROXIES,
             MeetingStep.ATTEND,
             MeetingStep.MINUTES,
-            MeetingStep.DECISIONS,
         )
     },
     "desk": lambda window: window.go_to(SendConvocationRoute(assembly(get_app(window)))),

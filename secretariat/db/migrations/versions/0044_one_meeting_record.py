@@ -4,7 +4,9 @@ import json
 from collections import Counter
 from collections.abc import Iterator
 from datetime import UTC, datetime, time, timedelta
+from textwrap import shorten
 from typing import Any
+from zoneinfo import ZoneInfo
 
 import sqlalchemy as sa
 from alembic import op
@@ -21,6 +23,7 @@ def upgrade() -> None:
     _share_resolution_texts()
     _end_undo_of_signatures()
     _record_listed_proxies()
+    _move_decision_states_to_tasks()
     _convert_votes_between_texts()
 
 
@@ -209,3 +212,64 @@ def _find_typed_holder(meeting_id: int, typed: str) -> int | None:
         if matches:
             return matches.pop() if len(matches) == 1 else None
     return None
+
+
+def _move_decision_states_to_tasks() -> None:
+    """Link tasks to their meeting, and drop the states of decisions. What the minutes print stays on the decision."""
+    identifier = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
+    with op.batch_alter_table("task", table_kwargs={"sqlite_autoincrement": True}) as batch:
+        for parent in ("meeting", "decision"):
+            batch.add_column(sa.Column(f"{parent}_id", identifier))
+            batch.create_foreign_key(f"fk_task_{parent}_id", parent, [f"{parent}_id"], ["id"])
+            batch.create_index(f"ix_task_{parent}_id", [f"{parent}_id"])
+    connection = op.get_bind()
+    task = sa.Table(
+        "task", sa.MetaData(), sa.Column("done_at", UtcDateTime), autoload_with=connection, resolve_fks=False
+    )
+    for meeting_id, links in connection.execute(
+        sa.text("SELECT meeting_id, links FROM minutes").columns(links=sa.JSON)
+    ).all():
+        if links:
+            connection.execute(task.update().where(task.c.id.in_(links["tasks"])).values(meeting_id=meeting_id))
+    _add_decision_tasks(connection, task)
+    with op.batch_alter_table("decision", table_kwargs={"sqlite_autoincrement": True}) as batch:
+        for name in ("state", "horizon", "closed_on", "outcome"):
+            batch.drop_column(name)
+    op.execute(
+        "UPDATE journal_entry SET is_undoable = FALSE"
+        " WHERE id IN (SELECT entry_id FROM journal_change WHERE table_name = 'decision')"
+    )
+
+
+def _add_decision_tasks(connection: sa.Connection, task: sa.Table) -> None:
+    """Add a task for each decision that somebody followed up. « To do » alone was only the default state."""
+    followed = sa.text(
+        "SELECT decision.*, party.name AS person, meeting.held_on FROM decision"
+        " JOIN meeting ON meeting.id = decision.meeting_id LEFT JOIN party ON party.id = decision.person_id"
+        " WHERE decision.state <> 'to_do' OR horizon <> 'short' OR responsible <> '' OR party.id IS NOT NULL"
+        " OR due_on IS NOT NULL OR resolution_id IS NOT NULL OR decision.body_id <> meeting.body_id"
+        " ORDER BY decision.id"
+    ).columns(due_on=sa.Date, closed_on=sa.Date, held_on=sa.Date)
+    zone = connection.scalar(sa.text("SELECT time_zone FROM association")) or "UTC"
+    terms = {"medium": _("Medium term"), "long": _("Long term")}
+    for decision in connection.execute(followed).all():
+        values = {
+            "version": 1,
+            "meeting_id": decision.meeting_id,
+            "decision_id": decision.id,
+            "text": shorten(decision.text, 200, placeholder="…"),
+            "author": "",
+            "assignee": decision.responsible or decision.person or "",
+            "due_on": decision.due_on,
+            "is_started": decision.state == "in_progress",
+            "is_dropped": decision.state == "dropped",
+            "progress": decision.outcome,
+            "progress_on": decision.closed_on,
+        }
+        if decision.state in ("done", "dropped"):
+            values["done_at"] = datetime.combine(decision.closed_on or decision.held_on, time(12), ZoneInfo(zone))
+            # With a term, a finished task would be added to the activity report of a past year.
+            values["progress"] = f"{decision.outcome}\n{terms.get(decision.horizon, '')}".strip()
+        elif decision.horizon in terms:
+            values["term"] = decision.horizon
+        connection.execute(task.insert().values(values))

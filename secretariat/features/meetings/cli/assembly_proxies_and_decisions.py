@@ -40,10 +40,9 @@ def add_commands(commands: Any) -> None:
 
     add_minute_book_commands(commands)
 
-    decisions = add_command_group(commands, "decisions", _("follow up decisions"))
-    help_text = _("list decisions by due date, overdue ones first")
-    list_parser = add_command(decisions, "list", list_decisions, help_text, has_json=True)
-    list_parser.add_argument("--open", action="store_true", help=_("list only unfinished decisions"))
+    decisions = add_command_group(commands, "decisions", _("the decisions of meetings"))
+    help_text = _("list decisions by meeting, latest first")
+    add_command(decisions, "list", list_decisions, help_text, has_json=True)
 
 
 def parse_resolution_numbers(text: str) -> tuple[int, ...]:
@@ -165,20 +164,19 @@ def print_extract(context: CommandContext, arguments: Any) -> None:
 
 
 def list_decisions(context: CommandContext, arguments: Any) -> None:
-    """Print the decisions to follow up, late ones first."""
-    rows = context.app.decisions.decisions(open_only=arguments.open)
+    """Print the decisions, latest first."""
+    rows = context.app.decisions.decisions()
     if arguments.json:
-        echo_json_rows(rows, "reference meeting held_on body text responsible due_on state horizon late=is_late")
+        echo_json_rows(rows, "reference meeting held_on body text responsible due_on")
         return
     echo_table(
-        (_("Reference"), _("Decision"), _("In charge"), _("Due"), _("State")),
+        (_("Reference"), _("Decision"), _("In charge"), _("Due")),
         [
             (
                 row.reference,
                 " ".join(row.text.split()),
                 row.responsible,
                 format_short_date(row.due_on) if row.due_on else "",
-                _(row.state.label) + ", " + _("late") if row.is_late else _(row.state.label),
             )
             for row in rows
         ],

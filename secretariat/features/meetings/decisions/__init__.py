@@ -1,1 +1,1 @@
-"""Track the action items decided in meetings."""
+"""List the decisions of meetings, and the tasks that they leave."""

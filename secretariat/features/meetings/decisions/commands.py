@@ -7,7 +7,6 @@ from datetime import date
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
-from secretariat.features.meetings.decisions.rules import DecisionHorizon
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -15,17 +14,15 @@ class SaveDecision:
     """Record a decision of a meeting, or change the one with ``decision_id``.
 
     Without ``body_id`` the committee of the meeting follows the decision up. ``responsible`` names a person in charge
-    who has no ``person_id``.
+    who has no ``person_id``. With a person in charge or a due date, the decision also gets a task.
     """
 
     meeting_id: int
     text: str
-    resolution_id: int | None = None
     body_id: int | None = None
     person_id: int | None = None
     responsible: str = ""
     due_on: date | None = None
-    horizon: DecisionHorizon = DecisionHorizon.SHORT
     decision_id: int | None = None
     version: int | None = None
 

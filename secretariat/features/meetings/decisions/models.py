@@ -6,14 +6,15 @@ from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
-from secretariat.db.column_types import EnumType
 from secretariat.db.model_base import Record
-from secretariat.features.meetings.decisions.rules import DecisionHorizon, DecisionState
 from secretariat.features.members.models import FOLLOWS_MERGE
 
 
 class MeetingDecision(Record):
-    """Store an action item decided by a meeting. Its reference is never reused (CA-7)."""
+    """Store a decision as the minutes print it. Its reference is never reused (CA-7).
+
+    ``responsible`` and ``due_on`` are what the meeting decided; its task may be reassigned or postponed later.
+    """
 
     __tablename__ = "decision"
     __label__ = N_("Decisions")
@@ -27,7 +28,3 @@ class MeetingDecision(Record):
     person_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True, info=FOLLOWS_MERGE)
     responsible: Mapped[str] = mapped_column(default="")
     due_on: Mapped[date | None] = mapped_column(default=None, index=True)
-    state: Mapped[DecisionState] = mapped_column(EnumType(DecisionState), default=DecisionState.TO_DO)
-    horizon: Mapped[DecisionHorizon] = mapped_column(EnumType(DecisionHorizon), default=DecisionHorizon.SHORT)
-    closed_on: Mapped[date | None] = mapped_column(default=None)
-    outcome: Mapped[str] = mapped_column(Text, default="")

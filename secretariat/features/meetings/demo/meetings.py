@@ -178,8 +178,8 @@ def _hold_boards(
             app.minute_book.approve(previous_id, meeting_id)
         previous_id = meeting_id
         if rank == 1:
-            first = app.decisions.decisions(open_only=True)[-1]
-            app.decisions.close(first.id, "Convention signée.", on=day)
+            tasks = [task for task in app.notes.tasks() if task.meeting_id is not None]
+            app.notes.finish_task(tasks[-1].id)
 
 
 def _build_assembly(

@@ -14,7 +14,6 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.demo import ELECTED_LOT, TERM_YEARS, DemoBoard
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMinutes
 from secretariat.features.meetings.decisions.commands import SaveDecision
-from secretariat.features.meetings.decisions.rules import DecisionHorizon
 from secretariat.features.meetings.live_meeting.commands import (
     MeetingCheckIn,
     MeetingCheckOut,
@@ -44,16 +43,16 @@ BOARD_NOTES = (
     "Le programme du trimestre est arrêté.",
     "La trésorière rappelle les cotisations en retard.",
 )
-# (text, days until due, horizon); two per board meeting, earliest meeting first.
+# (text, days until due); two per board meeting, earliest meeting first.
 DECISIONS = (
-    ("Renouveler la convention de financement", 45, "medium"),
-    ("Relancer les cotisations en retard de plus de soixante jours", 20, "short"),
-    ("Choisir le lieu de l’assemblée générale", 40, "short"),
-    ("Rédiger la charte des clubs", 200, "long"),
-    ("Mettre à jour la page des adhérents du site", 15, "short"),
-    ("Étudier une offre de formation mutualisée", 150, "medium"),
-    ("Préparer l’appel à candidatures au conseil", 30, "short"),
-    ("Demander trois devis pour l’impression de l’annuaire", 12, "short"),
+    ("Renouveler la convention de financement", 45),
+    ("Relancer les cotisations en retard de plus de soixante jours", 20),
+    ("Choisir le lieu de l’assemblée générale", 40),
+    ("Rédiger la charte des clubs", 200),
+    ("Mettre à jour la page des adhérents du site", 15),
+    ("Étudier une offre de formation mutualisée", 150),
+    ("Préparer l’appel à candidatures au conseil", 30),
+    ("Demander trois devis pour l’impression de l’annuaire", 12),
 )
 FORMER_AGENDA = (
     "Rapport moral",
@@ -242,14 +241,13 @@ def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board:
         meeting.vote(
             resolution_id, meeting.time_at(12, 20) + timedelta(minutes=15 * position), abstentions=(rank + position) % 2
         )
-    for position, (text, days, horizon) in enumerate(DECISIONS[2 * rank : 2 * rank + 2]):
+    for position, (text, days) in enumerate(DECISIONS[2 * rank : 2 * rank + 2]):
         app.decisions.save_decision(
             SaveDecision(
                 meeting_id=meeting_id,
                 text=text,
                 person_id=board.people[(rank * 3 + position) % len(board.people)].person_id,
                 due_on=meeting.held_on + timedelta(days=days),
-                horizon=DecisionHorizon(horizon),
             )
         )
     app.live_meeting.close_meeting(meeting_id, meeting.time_at(13, 50))

@@ -121,7 +121,6 @@ class PostMeetingTasks:
     sent_count: int
     has_votes: bool
     mandate_count: int
-    open_decision_count: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -268,7 +268,7 @@ class AgendaSuggestionKind(TextChoices):
     """Enumerate the reasons for suggesting an item, in agenda order."""
 
     APPROVAL = "approval", N_("Minutes to approve")
-    FOLLOW_UP = "follow_up", N_("Open decisions")
+    FOLLOW_UP = "follow_up", N_("Tasks")
     CARRIED = "carried", N_("Carried over")
     RATIFICATION = "ratification", N_("Co-option to ratify")
 

@@ -26,6 +26,7 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.rules import QUEUED_STATES, UNSENT_STATES
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.commands import VENUE_FIELDS, SaveMeeting, SaveMinutes
+from secretariat.features.meetings.decisions.mutations import unlink_tasks
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
 from secretariat.features.meetings.proxies.mutations import changing_attendance, is_listed
@@ -280,6 +281,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
                 *queries.load_document_records(unit.session, meeting_id),
             ):
                 unit.delete(row)
+            unlink_tasks(unit, meeting_id)
             used = N_("“{title}” has proxies or decisions. Delete them first, or cancel the meeting.")
             unit.delete(meeting, while_used=MeetingInUseError(used, title=meeting.title))
 

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from sqlalchemy import select
-
-from secretariat.db.model_base import Base, Record
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.decisions.models import MeetingDecision
+from secretariat.features.meetings.decisions.mutations import delete_decision, delete_unless_used
 from secretariat.features.meetings.decisions.rules import format_decision_reference, format_decision_series
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
 from secretariat.features.meetings.short_minutes.rows import ShortMinutes
@@ -29,7 +27,7 @@ def sync_linked_rows(
             task.done_at = (task.done_at or unit.now) if followed.is_done else None
     minutes.links = {
         "decisions": list(_sync_decisions(unit, meeting, links["decisions"], old, new)),
-        "tasks": list(_sync_tasks(unit, links["tasks"], old, new)),
+        "tasks": list(_sync_tasks(unit, meeting, links["tasks"], old, new)),
         "followed": [[task.id, task.text, task.since.isoformat(), task.is_done] for task in new.followed],
     }
 
@@ -55,10 +53,13 @@ def _sync_decisions(
             decision.reference = format_decision_reference(meeting.kind, meeting.held_on, number)
         yield unit.add(decision).id
     for index in set(range(len(ids))) - set(pairs.values()):
-        _delete_unless_used(unit, unit.session.get(MeetingDecision, ids[index]))
+        if decision := unit.session.get(MeetingDecision, ids[index]):
+            delete_decision(unit, decision)
 
 
-def _sync_tasks(unit: WriteUnit, ids: Sequence[int], old: ShortMinutes, new: ShortMinutes) -> Iterator[int]:
+def _sync_tasks(
+    unit: WriteUnit, meeting: Meeting, ids: Sequence[int], old: ShortMinutes, new: ShortMinutes
+) -> Iterator[int]:
     before, after = read_todos(old)[: len(ids)], read_todos(new)
     pairs = pair_lines([line.text for line in before], [line.text for line in after])
     for index, line in enumerate(after):
@@ -67,16 +68,7 @@ def _sync_tasks(unit: WriteUnit, ids: Sequence[int], old: ShortMinutes, new: Sho
             continue
         task = (unit.session.get(Task, ids[pairs[index]]) if index in pairs else None) or Task(author=unit.actor)
         task.text, task.assignee, task.due_on = line.text, line.person, line.due_on
+        task.meeting_id = meeting.id
         yield unit.add(task).id
     for index in set(range(len(ids))) - set(pairs.values()):
-        _delete_unless_used(unit, unit.session.get(Task, ids[index]))
-
-
-def _delete_unless_used(unit: WriteUnit, row: Record | None) -> None:
-    """Delete a row, unless another one refers to it, such as a grant: typing must never be refused."""
-    if row is None:
-        return
-    keys = (key for table in Base.metadata.tables.values() for key in table.foreign_keys)
-    columns = [key.parent for key in keys if key.column.table is row.__table__]
-    if all(unit.session.scalar(select(column).where(column == row.id).limit(1)) is None for column in columns):
-        unit.delete(row)
+        delete_unless_used(unit, unit.session.get(Task, ids[index]))

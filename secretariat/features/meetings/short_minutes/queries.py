@@ -11,13 +11,14 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_short_day_month, join_details
 from secretariat.features.association.queries import load_association_detail, load_logo
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import CommitteeKind, neutralise_title
 from secretariat.features.meetings import queries
+from secretariat.features.meetings.decisions.queries import load_earlier_tasks
+from secretariat.features.meetings.decisions.text import format_task_line
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode, count_quorum
 from secretariat.features.meetings.minute_book.queries import load_signed_document_rows
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
@@ -109,7 +110,9 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
         starts=model.starts,
         place=format_place(model),
         people=tuple(people),
-        followed=read_followed_tasks(minutes) if minutes and versions else _load_followed_tasks(session, earlier),
+        followed=read_followed_tasks(minutes)
+        if minutes and versions
+        else _load_followed_tasks(session, meeting, earlier),
         text="\n".join(topics) if minutes is None else minutes.body,
     )
     bodies, statutes = load_bodies(session), queries.load_meeting_statutes(session, meeting)
@@ -211,28 +214,25 @@ def read_followed_tasks(minutes: MeetingMinutes) -> tuple[FollowedTask, ...]:
 
 
 def _load_followed_tasks(
-    session: Session, earlier: Sequence[tuple[Meeting, MeetingMinutes | None]]
+    session: Session, meeting: Meeting, earlier: Sequence[tuple[Meeting, MeetingMinutes | None]]
 ) -> tuple[FollowedTask, ...]:
     """Load the to-dos of earlier meetings, until one of them has reported them as done."""
-    days: dict[int, date] = {}
-    reported: set[int] = set()
-    for meeting, minutes in earlier:
-        if minutes is not None and minutes.links:
-            days |= dict.fromkeys(minutes.links["tasks"], meeting.held_on)
-            reported |= {task.id for task in read_followed_tasks(minutes) if task.is_done}
-    tasks = session.scalars(select(Task).where(Task.id.in_(days), ~Task.is_dropped).order_by(Task.id))
+    reported = {
+        task.id for _other, minutes in earlier if minutes for task in read_followed_tasks(minutes) if task.is_done
+    }
+    last_held_on = earlier[-1][0].held_on if earlier else date.min
+
+    def is_settled(task: Task) -> bool:
+        if task.done_at is None:
+            return False
+        # Formal minutes tick nothing, so the task of a decision may have been done long ago and never reported.
+        return task.id in reported or (task.decision_id is not None and task.done_at.date() < last_held_on)
+
     return tuple(
-        FollowedTask(id=task.id, text=_format_task(task), since=days[task.id], is_done=task.done_at is not None)
-        for task in tasks
-        if task.id not in reported or task.done_at is None
+        FollowedTask(id=task.id, text=format_task_line(task), since=since, is_done=task.done_at is not None)
+        for task, since in load_earlier_tasks(session, meeting)
+        if not is_settled(task)
     )
-
-
-def _format_task(task: Task) -> str:
-    first_name = task.assignee.partition(" ")[0]
-    due = _("before {date}", date=format_short_day_month(task.due_on)) if task.due_on else ""
-    details = join_details("" if first_name in task.text else first_name, due)
-    return f"{task.text} ({details})" if details else task.text
 
 
 def _format_quorum(session: Session, meeting: Meeting, people: Sequence[ListedPerson]) -> str:

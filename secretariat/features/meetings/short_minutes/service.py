@@ -19,6 +19,7 @@ from secretariat.features.committees.models import Committee
 from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.decisions.mutations import unlink_tasks
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minute_book.documents import MinutesLetters
 from secretariat.features.meetings.minute_book.queries import load_signed_records, record_latest_fingerprint
@@ -157,6 +158,7 @@ class ShortMinutesService(MinutesOutputActions):
                 meeting.minutes_state = MinutesState.NONE
                 meeting.state = MeetingState.CONVENED if meeting.convened_on else MeetingState.DRAFT
             else:
+                unlink_tasks(unit, meeting_id)
                 unit.delete(meeting)
 
     def choose_formal(self, meeting_id: int, *, is_formal: bool = True) -> None:

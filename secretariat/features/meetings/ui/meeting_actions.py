@@ -292,11 +292,6 @@ class MeetingActions(QObject):
             other_label = _("Write formal minutes") if detail.has_short_minutes else _("Write simple meeting notes")
             menu.addAction(other_label, partial(self._choose_minutes_kind, detail))
         menu.addAction(_("Decisions of the meeting"), lambda: self.step_requested.emit(MeetingStep.DECISIONS))
-        menu.addAction(
-            _("Add a decision to follow up…"),
-            lambda: self.step_requested.emit(MeetingStep.FOLLOW),
-            needs=Permission.SECRETARIAT,
-        )
         menu.addSeparator()
         if detail.to_send_count:
             menu.addAction(_("Mark the convocations as sent…"), lambda: self.step_requested.emit(MeetingStep.CONVENE))

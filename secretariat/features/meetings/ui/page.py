@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
-from secretariat.core.routes import MemberRoute, Route, StatutesRoute
+from secretariat.core.routes import MemberRoute, Route, StatutesRoute, TaskMeetingRoute
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.dues.routes import RenewalsRoute
 from secretariat.features.mail.routes import MailingRoute
@@ -24,6 +24,7 @@ from secretariat.features.meetings.planning.rows import AgendaSuggestion, Meetin
 from secretariat.features.meetings.routes import (
     AttendanceSheetRoute,
     CertifiedExtractRoute,
+    DecisionsRoute,
     LiveMeetingRoute,
     MeetingRoute,
     MeetingStep,
@@ -32,7 +33,6 @@ from secretariat.features.meetings.routes import (
 )
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow, RollDetail
 from secretariat.features.meetings.rules import MeetingState, MinutesState
-from secretariat.features.meetings.ui.decisions_view import DecisionsView
 from secretariat.features.meetings.ui.electoral_roll import ElectoralRollView
 from secretariat.features.meetings.ui.labels_and_status_pills import is_held_today
 from secretariat.features.meetings.ui.meeting_actions import MeetingActions
@@ -163,14 +163,11 @@ class MeetingsPage(Page, ScanHandler):
         current, built = self.right.currentWidget(), vars(self)
         if current is built.get("editor"):
             return not self.editor.is_new
-        return self.view.detail is not None and current is not built.get("decisions")
+        return self.view.detail is not None
 
     @needs(Permission.SECRETARIAT)
     def new_record(self) -> None:
-        """Open the form for a new meeting, or for a new decision if those are shown."""
-        if isinstance(current := self.right.currentWidget(), DecisionsView):
-            current.new_decision()
-            return
+        """Open the form for a new meeting."""
         app = self.app
 
         def read(_progress: object) -> Any:
@@ -199,11 +196,11 @@ class MeetingsPage(Page, ScanHandler):
             if isinstance(route, tool.route):
                 self._call_when_loaded(partial(self.record_actions.open_tool_for_nearest_meeting, tool))
         match route:
-            case MeetingRoute(meeting_id, step, decision_id, quoted):
+            case TaskMeetingRoute(task_meeting_id):
+                self.go_to(MeetingRoute(task_meeting_id))
+            case MeetingRoute(meeting_id, step, quoted):
                 if quoted is not None:
                     MinutesSearchHighlighter(self.minutes, meeting_id, quoted)
-                if decision_id is not None:
-                    self.decisions.pending_decision_id = decision_id
                 self._list_query.call_when_loaded(lambda: self._go_to_meeting(meeting_id, step))
             case NewMeetingRoute():
                 self.new_record()
@@ -289,11 +286,9 @@ class MeetingsPage(Page, ScanHandler):
         self.show_new(meeting_id)
 
     def on_meeting_clicked(self, row: object) -> None:
-        """Leave the decisions when the already selected meeting is clicked."""
+        """Return from other short minutes when the already selected meeting is clicked."""
         is_shown = isinstance(row, MeetingRow) and self.view.detail is not None and row.id == self.view.detail.id
-        if is_shown and isinstance(self.right.currentWidget(), DecisionsView):
-            self.show_meeting()
-        elif is_shown and self._get_shown_short_minutes() is not None:
+        if is_shown and self._get_shown_short_minutes() is not None:
             self._show_selected(self.list.current())
 
     def get_exportable_list(self) -> ExportableList:
@@ -336,7 +331,7 @@ class MeetingsPage(Page, ScanHandler):
             self.list.view.setFocus()
         elif self._get_shown_short_minutes() is not None:
             self.list.view.setFocus()
-        elif not (isinstance(current, DecisionsView) and current.close_editor()):
+        else:
             self.show_meeting()
 
     # Loading
@@ -422,11 +417,7 @@ class MeetingsPage(Page, ScanHandler):
             self.attendance.open_meeting(detail)
             self.right.setCurrentWidget(self.attendance)
         elif step is MeetingStep.DECISIONS:
-            self.right.setCurrentWidget(self.decisions)
-            self.decisions.show_meeting(detail)
-        elif step is MeetingStep.FOLLOW:
-            self.right.setCurrentWidget(self.decisions)
-            self.decisions.start_follow_up(detail)
+            self.context.go_to(DecisionsRoute(meeting_id=detail.id))
         else:
             self.minutes.open_meeting(detail)
             self.right.setCurrentWidget(self.minutes)
@@ -494,11 +485,6 @@ class MeetingsPage(Page, ScanHandler):
         from secretariat.features.meetings.ui.live_meeting.proxies_view import ProxiesView
 
         return self._add_subview(ProxiesView(self.context))
-
-    @cached_property
-    def decisions(self) -> DecisionsView:
-        """Return the view of the meeting's decisions."""
-        return self._add_subview(DecisionsView(self.context))
 
     @cached_property
     def minutes(self) -> MinutesView:

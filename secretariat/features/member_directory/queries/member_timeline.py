@@ -37,7 +37,7 @@ from secretariat.features.ledger.rules import ReceivableKind, TransactionKind
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
+from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute, MeetingStep
 from secretariat.features.member_directory.hookspecs import TIMELINE_ENTRIES
 from secretariat.features.member_directory.routes import UnmergeRoute
 from secretariat.features.member_directory.rows import (
@@ -371,7 +371,7 @@ def _iter_decision_lines(session: Session, member: MemberOverview, on: date) -> 
                 _join_parts(_("Decision {reference}", reference=decision.reference), decision.responsible, title),
                 min(held_on, on),
                 text=decision.text,
-                route=MeetingRoute(decision.meeting_id, MeetingStep.DECISIONS, decision.id),
+                route=DecisionsRoute(decision.id),
             )
 
 

@@ -19,7 +19,7 @@ from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
 from secretariat.features.events.rules import EventStatus
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry
 from secretariat.features.meetings.decisions.rows import DecisionRow
-from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
+from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute
 from secretariat.features.meetings.ui.shared.calendar_entry import build_meeting_entry
 from secretariat.features.meetings.ui.shared.decision_columns import build_decision_columns
 from secretariat.ui.context import UiContext
@@ -158,7 +158,7 @@ class ClubPage(QWidget):
             DATES: RowTableView(
                 RowTableModel(_date_columns(), group=self._get_date_group), row_height=46, name=_("Dates")
             ),
-            DECISIONS: RowTableView(RowTableModel(_decision_columns()), row_height=46, name=_("Decisions")),
+            DECISIONS: RowTableView(RowTableModel(build_decision_columns()), row_height=32, name=_("Decisions")),
         }
         self._empty = EmptyState("people", "")
         self._stack = make_stack(*self.tables.values(), make_centred_panel(self._empty))
@@ -239,7 +239,7 @@ class ClubPage(QWidget):
         self._context.go_to((EventRoute if entry.is_event else MeetingRoute)(entry.record_id))
 
     def _open_decision(self, decision: DecisionRow) -> None:
-        self._context.go_to(MeetingRoute(decision.meeting_id, MeetingStep.DECISIONS, decision.id))
+        self._context.go_to(DecisionsRoute(decision.id))
 
     def _get_date_group(self, entry: EventCalendarEntry) -> tuple[int, str]:
         return (0, _("To come")) if entry.ends_at > self._group.now else (1, pgettext("events", "Past"))
@@ -310,12 +310,3 @@ def _date_columns() -> tuple[TableColumn, ...]:
             sign=lambda entry: entry.state.sign,
         ),
     )
-
-
-def _decision_columns() -> list[TableColumn]:
-    """Return the decision columns without the committee and secondary columns."""
-    return [
-        table_column
-        for table_column in build_decision_columns()
-        if table_column.kind != "muted" and table_column.key != "body"
-    ]

@@ -256,11 +256,10 @@ def test_a_file_dropped_anywhere_on_a_meeting_is_of_votes_whatever_the_statutes_
     dialog = drop(getattr(page, where), lambda: settle(opened), FILES / "tally.csv")
     assert "statuts" in texts(dialog.import_view)
     dialog.reject()
-    for elsewhere in (lambda: page.go_to_step(MeetingStep.DECISIONS), page.new_record):
-        elsewhere()
-        settle(opened)
-        assert not page.is_on_meeting()
-        page.show_meeting()
+    page.new_record()
+    settle(opened)
+    assert not page.is_on_meeting()
+    page.show_meeting()
 
 
 def test_a_wrong_file_is_told_where_it_was_dropped(held: Held, tmp_path: Path) -> None:

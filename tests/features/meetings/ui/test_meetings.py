@@ -131,16 +131,6 @@ def test_a_meeting_is_created_from_the_keyboard(page: MeetingsPage, app: Applica
     assert page.view.detail.reference == "2027-CA-01"
 
 
-def test_a_click_on_the_meeting_already_chosen_brings_it_back(page: MeetingsPage, settle: Settle) -> None:
-    """MEETINGS-18: it did nothing while the decisions were shown."""
-    point = page.list.view.visualRect(page.list.view.currentIndex()).center()
-    page.go_to_step("decisions")
-    settle()
-    QTest.mouseClick(page.list.view.viewport(), Qt.MouseButton.LeftButton, pos=point)
-    settle()
-    assert page.right.currentWidget() is page.view
-
-
 def test_the_list_stays_in_shape_when_a_search_finds_nothing(page: MeetingsPage, settle: Settle) -> None:
     """MEETINGS-18: the left column fell apart."""
     before = page.list.chips.mapTo(page.list, QPoint())

@@ -59,7 +59,7 @@ def test_a_letter_to_who_joined_since_is_judged_by_its_own_day(
     )
 
 
-@pytest.mark.parametrize("part", ["roll", "attendance", "proxies", "decisions"])
+@pytest.mark.parametrize("part", ["roll", "attendance", "proxies"])
 def test_no_part_of_a_meeting_exports_the_list_of_meetings(page: MeetingsPage, settle: Settle, part: str) -> None:
     """MEETINGS-15: also while the part has nothing to show."""
     meetings = page.get_exportable_list().title
@@ -67,7 +67,6 @@ def test_no_part_of_a_meeting_exports_the_list_of_meetings(page: MeetingsPage, s
         "roll": MeetingStep.ROLL,
         "attendance": MeetingStep.ATTEND,
         "proxies": MeetingStep.PROXIES,
-        "decisions": MeetingStep.DECISIONS,
     }
     page.go_to_step(steps[part])
     settle()

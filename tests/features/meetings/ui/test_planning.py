@@ -24,8 +24,6 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.dashboard.todos import sort_todos
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.features.meetings.dashboard import iter_preparation_todos
-from secretariat.features.meetings.decisions.commands import SaveDecision
-from secretariat.features.meetings.routes import DecisionsRoute
 from secretariat.features.meetings.rules import Ballot, MeetingState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
@@ -44,7 +42,7 @@ def planning_text(page: MeetingsPage) -> str:
 
 
 def load_preparation_todos(app: Application) -> tuple[TodoItem, ...]:
-    return sort_todos(iter_preparation_todos(app.planning.plans(), app.decisions.overdue_decisions(TODAY), TODAY))
+    return sort_todos(iter_preparation_todos(app.planning.plans()))
 
 
 def board(app: Application, on: date, state: MeetingState | None = None) -> int:
@@ -132,13 +130,9 @@ def test_the_planning_goes_to_a_calendar(
     assert b"BEGIN:VEVENT" in target.read_bytes()
 
 
-def test_the_first_page_shows_what_is_late_first(app: Application, sample: MeetingSample) -> None:
-    held = board(app, date(2027, 5, 4), MeetingState.CLOSED)
-    app.decisions.save_decision(SaveDecision(meeting_id=held, text="Renvoyer la charte", due_on=date(2027, 5, 20)))
+def test_the_first_page_shows_the_documents_due_today(app: Application, sample: MeetingSample) -> None:
     app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Comptes"))
     lines = load_preparation_todos(app)
-    assert (lines[0].key, lines[0].route) == ("decisions", DecisionsRoute(only_late=True))
-    assert lines[0].is_late
     documents = next(line for line in lines if line.key.startswith("documents"))
     assert (documents.urgency, documents.when) == (Urgency.TODAY, "aujourd’hui")
 

@@ -13,7 +13,7 @@ from pytestqt.qtbot import QtBot
 from secretariat.core.routes import LogCallRoute, MemberRoute, Route, WindowRoute
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.minutes.commands import AddAnnex
-from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
+from secretariat.features.meetings.routes import DecisionsRoute, LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.rules import State
 from secretariat.hookspecs.palette import PALETTE_COMMANDS
@@ -153,9 +153,9 @@ def test_a_sentence_of_the_minutes_is_read_copied_and_opened_at_its_place(
     assert decision.text in titles(ask(opened, " ".join(decision.text.split()[:4])), SearchGroup.DECISIONS)
     palette.dismiss()
     for decision in app.decisions.decisions()[:3]:
-        opened.context.go_to(MeetingRoute(decision.meeting_id, MeetingStep.DECISIONS, decision.id))
+        opened.context.go_to(DecisionsRoute(decision.id))
         settle(opened)
-        assert page.decisions.table.current_row().id == decision.id  # type: ignore[attr-defined]
+        assert opened.page("decisions").list.table.current_row().id == decision.id  # type: ignore[attr-defined]
 
 
 def test_who_calls_is_shown_with_what_to_know_and_the_call_is_noted(opened: MainWindow, hands: SimulatedUser) -> None:

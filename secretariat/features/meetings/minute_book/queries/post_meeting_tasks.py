@@ -1,4 +1,4 @@
-"""Load the tasks left after minutes are signed: declaration, rule updates, mailing and decisions."""
+"""Load the tasks left after minutes are signed: declaration, rule updates and mailing."""
 
 from __future__ import annotations
 
@@ -17,7 +17,6 @@ from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.meetings import queries as meeting_queries
-from secretariat.features.meetings.decisions.queries import load_decision_rows
 from secretariat.features.meetings.minute_book.queries import load_seal_rows, load_signed_document_rows
 from secretariat.features.meetings.minute_book.rows import PostMeetingTasks
 from secretariat.features.meetings.minute_book.rules import SealKind, parse_article_numbers
@@ -77,7 +76,7 @@ def load_sent_minutes(session: Session, meeting: Meeting, today: date) -> Mappin
 
 
 def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime, today: date) -> PostMeetingTasks:
-    """Load the tasks left after a meeting: declaration, rule updates, mailing and open decisions."""
+    """Load the tasks left after a meeting: declaration, rule updates and mailing."""
     day, facts = meeting.held_on, load_meeting_facts(session, meeting, now=now, today=today)
     change = load_officers_change(session, day - timedelta(days=1), day)
     amending = load_adopted_resolutions(session, meeting, AgendaSubject.STATUTES) if meeting.kind in ASSEMBLIES else []
@@ -99,7 +98,6 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
         sent_count=len(load_sent_minutes(session, meeting, today)),
         has_votes=any(item.resolutions or item.elections or item.offices for item in facts.all_items),
         mandate_count=session.scalar(mandates) or 0,
-        open_decision_count=len(load_decision_rows(session, today, open_only=True, meeting_id=meeting.id)),
     )
 
 

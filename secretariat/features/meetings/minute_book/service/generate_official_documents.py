@@ -79,7 +79,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
     """Produce documents from minutes without changing the database."""
 
     def post_meeting_tasks(self, meeting_id: int) -> PostMeetingTasks:
-        """Return the tasks left after a meeting: declaration, rule updates, mailing and open decisions."""
+        """Return the tasks left after a meeting: declaration, rule updates and mailing."""
         with self._store.read() as unit:
             return self._load_tasks(unit, unit.get(Meeting, meeting_id))
 

@@ -223,10 +223,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         last_movements=timeline.pop_movements_until(detail.closed_at, is_vote=False),
         decisions=tuple(
             copy_fields(DecisionFact, row)
-            for row in sorted(
-                decision_queries.load_decision_rows(session, today, meeting_id=meeting.id),
-                key=lambda row: row.reference,
-            )
+            for row in decision_queries.load_decision_rows(session, meeting_id=meeting.id)
         ),
         last_chair=names.add_office(names.format_chair(last)) if has_successor else None,
         last_secretary=names.add_office(names.format_typed_name(last.secretary)) if has_successor else None,
@@ -426,7 +423,7 @@ def _load_convocation_dates(session: Session, meeting: Meeting) -> tuple[tuple[d
 def iter_meeting_texts(session: Session) -> Iterator[tuple[int, str]]:
     """Yield (meeting id, text) for all minutes, notes, agenda items, resolutions and decisions."""
     for query in (
-        select(MeetingDecision.meeting_id, MeetingDecision.text, MeetingDecision.outcome),
+        select(MeetingDecision.meeting_id, MeetingDecision.text),
         select(MeetingMinutes.meeting_id, MeetingMinutes.body),
         select(LiveMeetingNote.meeting_id, LiveMeetingNote.text),
         select(MeetingAgendaItem.meeting_id, MeetingAgendaItem.title, MeetingAgendaItem.details),

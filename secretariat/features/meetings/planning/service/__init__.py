@@ -21,8 +21,9 @@ from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.queries import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
 from secretariat.features.meetings import queries as meeting_queries
-from secretariat.features.meetings.decisions.queries import load_earlier_open_decisions
+from secretariat.features.meetings.decisions.queries import load_earlier_open_decisions, load_earlier_tasks
 from secretariat.features.meetings.decisions.service import format_decision_line
+from secretariat.features.meetings.decisions.text import format_task_line
 from secretariat.features.meetings.minute_book.queries.minutes_approval import find_approving_meeting
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingMinutes
 from secretariat.features.meetings.planning import queries
@@ -66,7 +67,7 @@ _LOOKBACK_PERIOD = timedelta(days=3 * 366)
 
 
 def load_agenda_suggestions(session: Session, meeting: Meeting) -> tuple[AgendaSuggestion, ...]:
-    """Load the items left by earlier meetings: minutes, decisions, unvoted items, then co-options."""
+    """Load the items left by earlier meetings: minutes, tasks, unvoted items, then co-options."""
     approvals, ratifications = _suggest_approvals(session, meeting), _suggest_ratifications(session, meeting)
     suggested_keys = {suggestion.about for suggestion in (*approvals, *ratifications)}
     carried = (
@@ -142,8 +143,8 @@ def _load_earlier_meetings(session: Session, meeting: Meeting) -> list[Meeting]:
 
 
 def _suggest_follow_up(session: Session, meeting: Meeting) -> list[AgendaSuggestion]:
-    rows = load_earlier_open_decisions(session, meeting)
-    if not rows:
+    tasks = [task for task, _since in load_earlier_tasks(session, meeting) if task.done_at is None]
+    if not tasks:
         return []
     return [
         AgendaSuggestion(
@@ -151,8 +152,8 @@ def _suggest_follow_up(session: Session, meeting: Meeting) -> list[AgendaSuggest
             kind=AgendaSuggestionKind.FOLLOW_UP,
             about=AgendaSuggestionKind.FOLLOW_UP.value,
             title=_("Follow-up of decisions"),
-            details="\n".join(format_decision_line(row) for row in rows),
-            why=ngettext("{count} open decision", "{count} open decisions", len(rows)),
+            details="\n".join(format_task_line(task) for task in tasks),
+            why=ngettext("{count} task", "{count} tasks", len(tasks)),
             ballot=Ballot.NONE,
             part=AssemblyPart.ORDINARY,
         )

@@ -25,7 +25,7 @@ from secretariat.features.meetings.minute_book.rows import (
     select_versions,
 )
 from secretariat.features.meetings.minute_book.rules import SealKind
-from secretariat.features.meetings.routes import MeetingRoute, MeetingStep, MinuteBookRoute, SendMinutesRoute
+from secretariat.features.meetings.routes import MinuteBookRoute, SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules import ENDED_MEETING_STATES, LOCKED_MINUTES
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
@@ -98,7 +98,7 @@ class FinishedMinutesPanel(Panel):
         self._show_declaration(meeting, approval, follow_up)
         self._show_articles(meeting, follow_up)
         self._show_sending(meeting, follow_up)
-        self._show_mandates_and_decisions(meeting, follow_up)
+        self._show_mandates(follow_up)
         self._show_approval(meeting, approval)
         buttons = list(self.buttons.values())
         for before, after in pairwise(buttons):
@@ -177,15 +177,11 @@ class FinishedMinutesPanel(Panel):
             restrict(Permission.SECRETARIAT, update)
             self._add_task("settings", "warn", title, _("update the rule?"), update)
 
-    def _show_mandates_and_decisions(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
+    def _show_mandates(self, follow_up: PostMeetingTasks) -> None:
         if follow_up.mandate_count:
             title = ngettext("{count} mandate has begun", "{count} mandates have begun", follow_up.mandate_count)
             see = self._build_link("mandates", _("See the members elected"), CommitteesRoute())
             self._add_task("people", "plum", title, _("enter their offices on the board’s page"), see)
-        if count := follow_up.open_decision_count:
-            title = ngettext("{count} decision to follow up", "{count} decisions to follow up", count)
-            see = self._build_link("decisions", _("See the decisions"), MeetingRoute(meeting.id, MeetingStep.DECISIONS))
-            self._add_task("list", "neutral", title, _("follow-up will be suggested for the next agenda"), see)
 
     def _show_approval(self, meeting: MeetingDetail, approval: ApprovalRow) -> None:
         later, name = approval.approving, _format_approving_meeting(meeting, approval.approving)

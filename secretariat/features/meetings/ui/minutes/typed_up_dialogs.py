@@ -242,7 +242,9 @@ def open_topic_dialog(location: MinutesLocation, item_id: int | None = None) -> 
 
 def open_decision_dialog(location: MinutesLocation) -> FactDialog:
     """Open a dialog to record a decision to follow up, with who carries it out and by when."""
-    dialog = location.build_dialog(_("Decision"), _("The decision will also be listed under “Decisions”."), 410)
+    dialog = location.build_dialog(
+        _("Decision"), _("With a person in charge or a due date, a task is created too."), 410
+    )
     dialog.form.add("text", _("Decision"), QPlainTextEdit(), required=True)
     dialog.form.add("responsible", _("In charge"), location.build_person_field(), 7)
     dialog.form.add("due_on", pgettext("decision", "Due"), DateEdit(DateTense.COMING, today=lambda: held_on), 5)

@@ -14,7 +14,7 @@ from shiboken6 import isValid
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
-from secretariat.core.routes import MemberRoute
+from secretariat.core.routes import MemberRoute, TaskMeetingRoute
 from secretariat.features.tasks.rows import ObjectiveRow, TaskRow
 from secretariat.features.tasks.rules import TaskState, TaskTerm, format_task_due_date
 from secretariat.ui.actions import act
@@ -85,8 +85,9 @@ class TaskLine(QWidget):
         self.box, self.when = QCheckBox(), label("", "small")
         self.text_button = CaptionedTextButton(_("Change the task"), wraps=not names_party)
         self.party = button("", "link", compact=True, on=self._open_party, tip=_("Open the record"))
+        self.meeting = button(_("Meeting"), "link", compact=True, on=self._open_meeting, tip=_("Show the meeting"))
         self.progress = ElidedLabel("", role="small")
-        main_row = row(self.box, (self.text_button, 1), self.party, self.when, spacing=2)
+        main_row = row(self.box, (self.text_button, 1), self.party, self.meeting, self.when, spacing=2)
         self.setLayout(column(main_row, row(30, (self.progress, 1), spacing=0), spacing=0))
         self.box.setFixedWidth(24)
         restrict(Permission.COMMON, self.box)
@@ -110,6 +111,7 @@ class TaskLine(QWidget):
         self.progress.setVisible(bool(task.progress))
         self.party.setText(task.party if len(task.party) <= _LONGEST_NAME else f"{task.party[:_LONGEST_NAME]}…")
         self.party.setVisible(self._names_party and bool(task.party))
+        self.meeting.setVisible(task.meeting_id is not None)
         self.when.setText(format_task_due_date(task.due_on, today))
         set_prop(self.when, tone="bad" if not is_done and task.due_on and task.due_on < today else "")
 
@@ -121,6 +123,10 @@ class TaskLine(QWidget):
     def _open_party(self) -> None:
         if self.task.party_id is not None:
             self._page.context.go_to(MemberRoute(self.task.party_id))
+
+    def _open_meeting(self) -> None:
+        if self.task.meeting_id is not None:
+            self._page.context.go_to(TaskMeetingRoute(self.task.meeting_id))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Remove the task on Delete, unless its checkbox is disabled."""

@@ -1,0 +1,37 @@
+"""Delete decisions and unlink the tasks of meetings, inside a unit of work."""
+
+from __future__ import annotations
+
+from sqlalchemy import select
+
+from secretariat.db.model_base import Base, Record
+from secretariat.db.statement_cache import find_record_by, load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.meetings.decisions.models import MeetingDecision
+from secretariat.features.tasks.models import Task
+
+
+def delete_decision(unit: WriteUnit, decision: MeetingDecision) -> None:
+    """Delete a decision with its task."""
+    if task := find_record_by(unit.session, Task.decision_id, decision.id):
+        task.decision_id = None
+        unit.session.flush()
+        delete_unless_used(unit, task)
+    unit.delete(decision)
+
+
+def unlink_tasks(unit: WriteUnit, meeting_id: int) -> None:
+    """Let the remaining tasks of a meeting outlive it."""
+    for task in load_records_by(unit.session, Task.meeting_id, meeting_id):
+        task.meeting_id = None
+    unit.session.flush()
+
+
+def delete_unless_used(unit: WriteUnit, row: Record | None) -> None:
+    """Delete a row, unless another one refers to it, such as a grant: typing must never be refused."""
+    if row is None:
+        return
+    keys = (key for table in Base.metadata.tables.values() for key in table.foreign_keys)
+    columns = [key.parent for key in keys if key.column.table is row.__table__]
+    if all(unit.session.scalar(select(column).where(column == row.id).limit(1)) is None for column in columns):
+        unit.delete(row)

@@ -1,0 +1,49 @@
+"""The list of decisions in the real window."""
+
+from datetime import date
+
+from secretariat.features.meetings.decisions.commands import SaveDecision
+from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
+from secretariat.features.meetings.ui.decisions_page import DecisionsPage
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.tasks.ui.shared.task_list import TasksCard
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.services.decisions import board
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
+
+
+def test_a_decision_is_added_and_found_and_its_task_leads_to_the_meeting(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    app = opened.context.opened
+    meeting_id = board(app, date(2020, 5, 11))
+    decision_id = app.decisions.save_decision(SaveDecision(meeting_id=meeting_id, text="Bilan validé"))
+    opened.go_to(MeetingRoute(meeting_id, MeetingStep.DECISIONS))
+    settle(opened)
+    page = opened.current_page()
+    assert isinstance(page, DecisionsPage)
+    assert page.list.table.current_row().id == decision_id
+    opened.grab().save("/tmp/r_1.png")
+    page.new_record()
+    settle(opened)
+    hands.type("Piano")
+    hands.press("Tab", "Tab")
+    hands.type("Zyx")
+    opened.grab().save("/tmp/r_2.png")
+    hands.press("Ctrl+S")
+    settle(opened)
+    page.list.model.set_search("zyx")
+    assert [row.text for row in page.list.model.shown_rows()] == ["Piano"]
+    opened.show_tab("home")
+    settle(opened)
+    (card,) = opened.findChildren(TasksCard)
+    card.expand("all")
+    settle(opened)
+    card.grab().save("/tmp/r_3.png")
+    next(line for line in card.list.lines() if line.task.text == "Piano").meeting.click()
+    settle(opened)
+    meetings = opened.current_page()
+    assert isinstance(meetings, MeetingsPage)
+    assert meetings.view.detail is not None
+    assert meetings.view.detail.id == meeting_id
