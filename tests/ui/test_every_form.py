@@ -45,7 +45,7 @@ from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAc
 from secretariat.features.meetings.ui.office_election_dialog import OfficeElectionForm
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog
 from secretariat.features.meetings.ui.sender_dialog import ask_missing_sender
-from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard
+from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
 from secretariat.features.member_directory.ui.import_questions import ImportRateRow
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog
@@ -236,7 +236,7 @@ def test_what_is_typed_in_a_form_outlives_echap(
         settle(opened)
         form = find_open_form(opened)
         begun = form.window().focusWidget()
-        if form_source != StatuteRuleCard._show_form and isinstance(begun, QAbstractButton | QAbstractItemView | None):
+        if form_source != StatutesSection._show_form and isinstance(begun, QAbstractButton | QAbstractItemView | None):
             lost.append(f"{form_source}: the cursor is not where one types, but in {begun}")
         form.window().activateWindow()
         field = typing_in(form)

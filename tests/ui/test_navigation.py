@@ -146,5 +146,5 @@ def test_the_statutes_mention_advance_votes_only_with_online_voting(opened: Main
     opened.show_settings("statutes")
     settle(opened)
     settings = find_settings(opened)
-    assert any("advance" in line.id for line in settings.section("statutes").model.rows) is is_enabled
+    assert any("advance" in key for key in settings.section("statutes").form.fields) is is_enabled
     settings.reject()

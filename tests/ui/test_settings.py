@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import sqlite3
 from collections.abc import Iterator
-from dataclasses import MISSING, fields, replace
-from datetime import date
+from dataclasses import MISSING, fields
+from datetime import timedelta
 from fractions import Fraction
 from pathlib import Path
 from typing import Any
@@ -17,23 +17,17 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLineEdit, QWidget
 from pytestqt.qtbot import QtBot
 
-from secretariat.core.i18n import _ as _label
-from secretariat.core.i18n import set_language
 from secretariat.db.errors import UndoConflictError
 from secretariat.features.association.rules import (
-    PARAMETERS,
     MeetingKind,
     ParameterType,
     StatuteParameterSpec,
-    Statutes,
 )
 from secretariat.features.association.ui.identity_settings import IdentitySection
 from secretariat.features.association.ui.logo_and_signatory_settings import SignatoriesSection
 from secretariat.features.meetings.documents.sample_convocation import build_sample_convocation_values
 from secretariat.features.meetings.text.letter_templates import MERGE_FIELDS
-from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard, StatutesSection
-from secretariat.features.meetings.ui.statutes.rule_explanations import explain_statute_rule, has_explanation
-from secretariat.features.member_directory.rows import MembershipCounts
+from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
 from secretariat.features.members.commands import EditMember, SaveCollege
 from secretariat.features.members.ui.category_and_college_settings import CategoriesSection, MemberCategoryCard
 from secretariat.ui.kit.settings_card import RecordEditCard
@@ -131,112 +125,77 @@ def test_the_currency_cannot_change_once_amounts_exist(opened: MainWindow, setti
     assert app.association.detail().currency == "EUR"
 
 
-def test_a_dated_rule_is_added_explained_and_taken_back(
-    opened: MainWindow, settings: SettingsDialog, qtbot: QtBot
-) -> None:
+def test_only_the_changed_rules_are_saved_as_one_action(opened: MainWindow, settings: SettingsDialog) -> None:
     section: StatutesSection = _section(settings, opened, "statutes")
-    app = opened.context.app
-    assert app is not None
-    for rule in app.association.statute_rows():
-        if (rule.meeting_kind, rule.name) == (MeetingKind.COMMISSION, "quorum"):
-            app.association.remove_statute(rule.id)
+    settings.grab().save("/tmp/r_4.png")
+    app = opened.context.opened
+    before = app.association.statute_rows()
+    section.kind.set_value(MeetingKind.MIXED)
+    assert section.form is not None
+    section.form.restore_draft({"quorum": "2/3", "quorum:article": "99", "max_proxies": "none", "casting_vote": False})
+    section.save()
     settle(opened)
-    section.kind.set_value(MeetingKind.COMMISSION)
-    section._show_rules()
-    section.view.select_id("quorum")
-    until(opened, lambda: section.card.heading.text() == "Quorum", qtbot)
-    form = section.card.form
-    assert form is not None
-    assert form.value("effective_on") is None, "a first rule holds since always"
-    long_ago = date(1990, 1, 1)
-    form.fields["value"].control.set_value("1/3")  # type: ignore[attr-defined]
-    form.restore_draft({"article": "art. 99"})
-    section.card.save()
-    settle(opened)
-    assert str(app.association.statutes(MeetingKind.COMMISSION, long_ago).quorum) == "1/3"
-    assert "art. 99" in section.card.meaning.accessibleName() or "art. 99" in _texts(section.card.meaning)
-    assert "Un tiers au moins, soit" in _texts(section.card.meaning)
+    settings.grab().save("/tmp/r_5.png")
+    changed = {rule.name: (rule.value, rule.article) for rule in app.association.statute_rows() if rule not in before}
+    assert {name: value for name, (value, _article) in changed.items()} == {
+        "quorum": "2/3",
+        "max_proxies": None,
+        "casting_vote": False,
+    }
+    assert changed["quorum"][1] == "99"
+    assert app.association.statutes(MeetingKind.MIXED, app.today).max_proxies is None
     app.undo()
-    assert str(app.association.statutes(MeetingKind.COMMISSION, long_ago).quorum) != "1/3"
+    assert app.association.statutes(MeetingKind.MIXED, app.today).max_proxies is not None
     settle(opened)
 
 
-def _texts(widget: Any) -> str:
-    from PySide6.QtWidgets import QLabel
-
-    return " ".join(label.text() for label in widget.findChildren(QLabel))
-
-
-@pytest.mark.parametrize("way", ["rule", "kind", "section", "close"])
+@pytest.mark.parametrize("way", ["kind", "section", "close"])
 def test_a_new_value_of_a_rule_comes_back_as_a_draft(opened: MainWindow, way: str) -> None:
     dialog = opened.show_settings("statutes")
     settle(opened)
     section: StatutesSection = _section(dialog, opened, "statutes")
-    section.view.select_id("documents_days")
-    settle(opened)
     assert opened.context.drafts.names() == ()
-    _type(section.card, "article", "9 bis")
-    _type(section.card, "value", "0")
-    if way == "rule":
-        section.view.select_id("holder_leaves")
-        assert "non enregistrée" in [line.value for line in section.model.shown_rows()], "MEETINGS-20"
-        assert not _article(section).endswith(" bis")
-    elif way == "kind":
-        section.kind.set_value(MeetingKind.BOARD)
-        section._show_rules()
+    _type(section, "documents_days:article", "9 bis")
+    _type(section, "documents_days", "0")
+    if way == "kind":
+        section.kind.set_value(MeetingKind.EXTRAORDINARY)
         assert not _article(section).endswith(" bis")
         section.kind.set_value(MeetingKind.ORDINARY)
-        section._show_rules()
     elif way == "section":
         _section(dialog, opened, "history")
     else:
         dialog.close()
         dialog = opened.show_settings("statutes")
     section = _section(dialog, opened, "statutes")
-    section.view.select_id("documents_days")
-    settle(opened)
-    form = section.card.form
+    form = section.form
     assert form is not None
     assert _article(section).endswith(" bis")
-    assert form.value("effective_on") is None, "the date of a change is asked for"
-    form.restore_draft({"effective_on": "14/03/2026"})
-    days, since = form.value("value"), form.value("effective_on")
+    assert form.value("effective_on") is None
+    form.restore_draft({"effective_on": f"{opened.context.today():%d/%m/%Y}"})
+    days, since = form.value("documents_days"), form.value("effective_on")
     assert days == 150
-    section.card.save()
+    section.save()
     settle(opened)
     app = opened.context.app
     assert app is not None
     assert app.association.statutes(MeetingKind.ORDINARY, since).documents_days == days
+    assert app.association.statutes(MeetingKind.ORDINARY, since - timedelta(days=1)).documents_days == 15
     assert opened.context.drafts.names() == ()
     dialog.close()
 
 
-def test_the_day_of_a_rule_stays_for_the_next_one(opened: MainWindow, settings: SettingsDialog) -> None:
-    """MEETINGS-20"""
-    section: StatutesSection = _section(settings, opened, "statutes")
-    section.view.select_id("documents_days")
-    assert section.card.form is not None
-    section.card.form.restore_draft({"effective_on": "14/03/2024"})
-    section.card.save()
-    settle(opened)
-    section.view.select_id("holder_leaves")
-    assert str(section.card.form.value("effective_on")) == "2024-03-14"
-
-
 def _article(section: StatutesSection) -> str:
-    assert section.card.form is not None
-    return str(section.card.form.value("article"))
+    assert section.form is not None
+    return str(section.form.value("documents_days:article"))
 
 
 def test_a_number_out_of_bounds_is_refused_in_its_field(opened: MainWindow, settings: SettingsDialog) -> None:
     section: StatutesSection = _section(settings, opened, "statutes")
-    section.view.select_id("documents_days")
-    settle(opened)
-    form = section.card.form
+    form = section.form
     assert form is not None
-    form.restore_draft({"value": "999", "effective_on": "01/06/2026"})
-    section.card.save()
-    assert form.invalid_keys() == ("value",)
+    form.restore_draft({"documents_days": "999"})
+    section.save()
+    assert form.invalid_keys() == ("documents_days",)
 
 
 def test_a_category_is_added_and_a_used_one_cannot_go(opened: MainWindow, settings: SettingsDialog) -> None:
@@ -305,7 +264,7 @@ def test_recording_a_signatory_leaves_alone_what_is_typed_in_another(
     assert titles[-2:] == ["Le trésorier", "Le trésorier adjoint"]
 
 
-def _type(card: RecordEditCard | StatuteRuleCard, key: str, text: str) -> None:
+def _type(card: RecordEditCard | StatutesSection, key: str, text: str) -> None:
     assert card.form is not None
     control = card.form.fields[key].control
     assert isinstance(control, QLineEdit)
@@ -613,22 +572,6 @@ def test_a_real_association_is_never_deleted_as_an_example(opened: MainWindow, h
     assert (home / "demo.secretariat").exists()
 
 
-def test_every_rule_of_the_statutes_is_said_in_a_sentence_for_each_of_its_values() -> None:
-    set_language("fr")
-    counts = MembershipCounts(
-        members=184,
-        jobs_represented=0,
-        up_to_date=178,
-        late=6,
-        **_zeros(MembershipCounts),  # type: ignore[arg-type]
-    )
-    for parameter in filter(has_explanation, PARAMETERS):
-        for value in _values_of(parameter):
-            text = explain_statute_rule(parameter, replace(Statutes(), **{parameter.name: value}), counts)
-            assert text, parameter.name
-            assert _label(parameter.label) not in text or parameter.name == "quorum", parameter.name
-
-
 def _values_of(parameter: StatuteParameterSpec) -> list[Any]:
     if parameter.type is ParameterType.YES_NO:
         return [True, False]
@@ -646,26 +589,6 @@ def _zeros(kind: type) -> dict[str, object]:
         for field in fields(kind)
         if field.name not in given and field.default is MISSING and field.default_factory is MISSING
     }
-
-
-def test_rules_stand_under_their_chapters_and_are_found_by_a_word(
-    opened: MainWindow, settings: SettingsDialog, qtbot: QtBot
-) -> None:
-    section: StatutesSection = _section(settings, opened, "statutes")
-    until(opened, lambda: section.model.shown_count() > 0, qtbot)
-    assert "quorum" not in {line.id for line in section.model.shown_rows()}, "a question asks it"
-    section.kind.set_value(MeetingKind.BUREAU)
-    section._show_rules()
-    headings = [section.model.heading_at(line) for line in section.model.heading_lines()]
-    assert headings[:4] == ["Convocation", "Droit de vote", "Quorum", "Pouvoirs"]
-    section.kind.set_value(MeetingKind.COMMISSION)
-    section._show_rules()
-    names = {line.id for line in section.model.shown_rows()}
-    assert "seats_per_organisation" not in names
-    section.filter.setText("second")
-    section.model.set_search("second")
-    assert {line.id for line in section.model.shown_rows()} >= {"second_gap_days", "second_without_quorum"}
-    assert section.model.shown_count() < 8
 
 
 def test_the_colleges_say_whether_their_weights_make_the_whole(

@@ -264,7 +264,7 @@ PAGES.add(
 
 
 def _load_statutes_section() -> Callable[[UiContext], SettingsSection]:
-    from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatutesSection
+    from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
 
     return StatutesSection
 

@@ -12,7 +12,14 @@ from hypothesis import strategies as st
 
 from secretariat.core.errors import ValidationError
 from secretariat.core.i18n import set_language
-from secretariat.features.association.rules import MeetingKind, Statutes, Territory, clamp_quorum, resolve_statutes
+from secretariat.features.association.rules import (
+    PARAMETERS_BY_NAME,
+    MeetingKind,
+    Statutes,
+    Territory,
+    clamp_quorum,
+    resolve_statutes,
+)
 from secretariat.features.meetings.rules import (
     Voter,
     build_electoral_roll,
@@ -23,7 +30,12 @@ from secretariat.features.meetings.rules import (
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rules import build_answer
 from secretariat.features.meetings.statutes.rules.passage_search import find_statutes_passage, split_statutes_sentences
-from secretariat.features.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS, QUESTIONS_BY_KEY
+from secretariat.features.meetings.statutes.rules.questions import (
+    INTERVIEW_RULE_KEYS,
+    QUESTIONS,
+    QUESTIONS_BY_KEY,
+    list_other_rules,
+)
 from secretariat.features.meetings.text import explain_sending_deadline, format_sending_deadline
 from secretariat.features.meetings.voting.queries import build_majority_rule
 from secretariat.features.meetings.voting.rules.for_against_majority import (
@@ -404,3 +416,9 @@ def test_the_board_and_the_bureau_have_their_own_quorum_proxies_and_casting_vote
     assert (board.sets_quorum, board.sets_proxies, board.max_proxies, board.casting_vote) == (False, True, 2, True)
     assert (bureau.sets_quorum, bureau.sets_proxies, bureau.casting_vote) == (True, False, False)
     assert rules_of(text, MeetingKind.COMMISSION).leaves_informal(MeetingKind.COMMISSION)
+
+
+def test_each_rule_is_edited_by_a_question_or_by_the_form_and_never_by_both() -> None:
+    in_form = {(kind, parameter.name) for kind in MeetingKind for parameter in list_other_rules(kind)}
+    assert in_form.isdisjoint(INTERVIEW_RULE_KEYS)
+    assert {name for _kind, name in in_form | INTERVIEW_RULE_KEYS} >= PARAMETERS_BY_NAME.keys()

@@ -83,7 +83,7 @@ from secretariat.features.meetings.ui.meeting_forms import (
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
-from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard
+from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui import status_and_headcount_dialogs
 from secretariat.features.member_directory.ui.bulk_edit_dialogs import (
@@ -573,7 +573,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (RecordEditCard, in_settings("users", "Ajouter une personne")),
         (RecordEditCard, in_settings("events", "Ajouter un type")),
         (FormSection, in_identity),
-        (StatuteRuleCard._show_form, lambda window: window.show_settings("statutes")),
+        (StatutesSection._show_form, lambda window: window.show_settings("statutes")),
     ],
 }
 ALL_OPENERS = OPENERS | RARE

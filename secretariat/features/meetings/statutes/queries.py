@@ -114,24 +114,28 @@ def find_first_statutes_date(session: Session) -> date | None:
 
 
 def load_meetings_before_statutes(session: Session, first_on: date) -> list[Meeting]:
-    """Load the meetings held before the first statutes that would have rules under them, and whose figures may change.
+    """Load the meetings held before the first statutes, or convened before these were entered.
 
     A meeting that was opened, or whose minutes are signed, keeps its figures.
     """
     recorded = association_queries.load_statute_rows(session)
     has_roll = select(Roll.id).where(Roll.meeting_id == Meeting.id).exists()
     query = select(Meeting).where(
-        Meeting.held_on < first_on,
         Meeting.minutes_state.not_in(LOCKED_MINUTES),
         Meeting.state.in_((MeetingState.DRAFT, MeetingState.CONVENED))
         | ((Meeting.state == MeetingState.CLOSED) & ~has_roll),
     )
-    return [
-        meeting
-        for meeting in session.scalars(query)
-        if resolve_statutes(recorded, meeting.kind, first_on)
-        != resolve_statutes(recorded, meeting.kind, meeting.held_on)
-    ]
+
+    def ignores_statutes(meeting: Meeting) -> bool:
+        first = resolve_statutes(recorded, meeting.kind, first_on)
+        if meeting.held_on < first_on:
+            return first != resolve_statutes(recorded, meeting.kind, meeting.held_on)
+        if first_on != SINCE_ALWAYS or meeting.statutes is None or meeting.state is MeetingState.CLOSED:
+            return False
+        frozen = Statutes.from_json(meeting.statutes)
+        return first.specifies(*PARAMETERS_BY_NAME) and not frozen.specifies(*PARAMETERS_BY_NAME)
+
+    return list(filter(ignores_statutes, session.scalars(query)))
 
 
 def find_later_statutes_date(session: Session, meeting_id: int) -> date | None:

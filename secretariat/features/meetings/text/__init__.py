@@ -456,6 +456,11 @@ def format_representative(representative: str, reasons: Sequence[Reason]) -> str
 
 def format_voting_age_rule(statutes: Statutes) -> str:
     """Say in a sentence what becomes of the vote of a member under the voting age."""
+    if not statutes.specifies("voting_age", "guardian_votes"):
+        return _(
+            "By custom, the legal guardian votes for a child under {age}. Your statutes may say otherwise.",
+            age=statutes.voting_age,
+        )
     if statutes.guardian_votes:
         return _("Before the age of {age}, the legal guardian votes for the child.", age=statutes.voting_age)
     return _("Members vote from the age of {age}.", age=statutes.voting_age)

@@ -192,8 +192,6 @@ class StatuteChecksCard(CardPanel):
             self._lines.addWidget(_build_check_row(picture, token, title, detail))
         if has_children:
             rule = format_voting_age_rule(meeting.statutes)
-            if not meeting.statutes.specifies("voting_age"):
-                rule += " " + _("This is the default rule.")
             self._lines.addWidget(_build_check_row("info", "text2", _("Vote of minors"), rule))
         if self.heading.link is not None:
             self.heading.link.setVisible(meeting.shows_deadline)

@@ -27,6 +27,7 @@ from secretariat.core.locale_formatting import format_date
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
 from secretariat.features.meetings.planning.rules import SUGGESTION_LABELS
@@ -539,8 +540,14 @@ class MeetingView(QFrame):
         self._update_main_button(detail)
 
     def show_later_statutes(self, first_on: date | None) -> None:
-        """Offer to apply the statutes that were recorded as beginning after the meeting; None hides the offer."""
-        if first_on is not None:
+        """Offer to apply the statutes that the meeting ignores, given their date; None hides the offer."""
+        if first_on == SINCE_ALWAYS:
+            self.later_statutes.set_result(
+                "warn",
+                _("Your statutes are not applied to this meeting"),
+                _("The meeting was convened before you entered them."),
+            )
+        elif first_on is not None:
             self.later_statutes.set_result(
                 "warn",
                 _("Your statutes are not applied to this meeting"),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date, time, timedelta
 from pathlib import Path
 
@@ -13,6 +14,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.dashboard import load_meeting_todos
@@ -110,6 +112,7 @@ def test_first_statutes_hold_since_always_and_a_change_asks_its_date(club: MainW
     """AGM-07"""
     dialog, app = open_statutes(club), club.context.opened
     assert not dialog.since.isVisible()
+    assert re.findall(r"question\s(\d+)", visible_text(dialog.effects))[-3:] == ["5", "9", "11"]
     dialog.select_question("quorum")
     dialog.save_and_continue()
     settle(club)
@@ -150,6 +153,20 @@ def test_statutes_that_begin_after_a_meeting_are_applied_in_one_click(club: Main
     assert not page.view.later_statutes.isVisible()
     app.undo()
     assert not app.meetings.detail(page.view.detail.id).statutes.sets_quorum
+
+
+def test_statutes_entered_after_the_convocation_are_offered(club: MainWindow) -> None:
+    app = club.context.opened
+    page = show_new_meeting(club, AGO, 20)
+    app.meetings.convene(page.view.detail.id)
+    answer_interview(app, "quorum | 9 | la moitié au moins", since=SINCE_ALWAYS)
+    settle(club)
+    assert not page.view.detail.statutes.sets_quorum
+    assert "convoquée avant leur saisie" in visible_text(page)
+    page.view.earlier_statutes_requested.emit()
+    settle(club)
+    assert page.view.detail.statutes.sets_quorum
+    assert not page.view.later_statutes.isVisible()
 
 
 def test_those_who_have_not_renewed_are_named_before_convening(club: MainWindow) -> None:

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
-from secretariat.features.association.rules import MeetingKind, Statutes
+from secretariat.features.association.rules import ASSEMBLIES, PARAMETERS, MeetingKind, StatuteParameterSpec, Statutes
 from secretariat.features.meetings.statutes.rules import StatuteQuestion
 from secretariat.features.meetings.statutes.rules import fill_in_blank_sentences as s
 from secretariat.features.meetings.statutes.rules.fill_in_blank_sentences import build_extraordinary_variant
@@ -68,7 +68,9 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         title=N_("Right to vote"),
         effect="voters",
         cue="droit de vote|votent|voix deliberative|assemblee.*(?:comprend|se compose|est composee)",
-        silence=N_("All members vote, whether they have paid or not. Before the age of 16, the legal guardian votes."),
+        silence=N_(
+            "All members vote, whether they have paid or not. By custom, the legal guardian votes for a child under 16."
+        ),
         lines=(s.VOTERS, s.MINORS, s.LEGAL_PERSONS, s.ATTENDANCE),
         links=((s.MINORS.add_label, ("minors",)),),
     ),
@@ -284,6 +286,24 @@ INTERVIEW_RULE_KEYS = frozenset(
     (line.kind, name) for question in QUESTIONS for line in question.lines for name in line.names
 )
 """The (meeting kind, rule name) pairs that the questions record."""
+_QUORUM_DETAILS = ("quorum_plus_one", "quorum_floor", "quorum_cap")
+_MAY_DIFFER_BY_ASSEMBLY = ("candidacies_days", "reference_day", "voting_seniority_months", "blank_proxies")
+
+
+def list_other_rules(kind: MeetingKind) -> list[StatuteParameterSpec]:
+    """List the rules of a kind of meeting that no question sets.
+
+    Most answers that concern only assemblies hold for all of them, so they are not offered again for each kind.
+    """
+    asked_once = {name for _kind, name in INTERVIEW_RULE_KEYS}.difference(_MAY_DIFFER_BY_ASSEMBLY)
+    return [
+        parameter
+        for parameter in PARAMETERS
+        if kind in parameter.kinds
+        and (kind, parameter.name) not in INTERVIEW_RULE_KEYS
+        and parameter.name not in _QUORUM_DETAILS
+        and not (parameter.kinds == ASSEMBLIES and parameter.name in asked_once)
+    ]
 
 
 def list_questions(member_kind: MemberKind) -> dict[str, StatuteQuestion]:

@@ -5,39 +5,42 @@ from __future__ import annotations
 from fractions import Fraction
 from typing import Any
 
-from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_fraction
 from secretariat.features.association.rules import ParameterType, StatuteParameterSpec
-from secretariat.features.meetings.ui.statutes.rule_explanations import QUORUM_FRACTIONS
 from secretariat.ui.widgets.count_and_money_fields import WholeNumberEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
-
-class FractionField(ComboField):
-    """Choose a common fraction or « aucun ». The value is the exact fraction as text."""
-
-    def __init__(self) -> None:
-        super().__init__(
-            [
-                (None, _("none")),
-                *[(str(fraction), locale_formatting.format_fraction(fraction)) for fraction in QUORUM_FRACTIONS],
-            ]
-        )
-
-    def set_value(self, value: Any) -> None:
-        """Select the fraction, adding it to the choices if it is missing."""
-        plain = None if value is None else str(Fraction(value))
-        if plain is not None and self.findData(plain) < 0:
-            self.addItem(plain, plain)
-        super().set_value(plain)
+NO_LIMIT = "none"
+"""The choice that the statutes rule out a limit or a quorum. In a control, None means that they say nothing."""
+_CHOICES: dict[ParameterType, tuple[Any, ...]] = {
+    ParameterType.YES_NO: (True, False),
+    ParameterType.LIMIT: (NO_LIMIT, *range(31)),
+    ParameterType.FRACTION: (NO_LIMIT, "1/20", "1/10", "1/5", "1/4", "1/3", "1/2", "2/3", "3/4"),
+}
 
 
-def build_statute_control(parameter: StatuteParameterSpec) -> Any:
-    """Build the input control for the value of a statute rule."""
+def build_statute_control(parameter: StatuteParameterSpec, value: Any, default: Any) -> ComboField | WholeNumberEdit:
+    """Build a control that can show ``value``. While it is empty, it names the default that applies."""
+    hint = _("Default: {value}", value=_format_value(parameter, default))
+    if parameter.type is ParameterType.COUNT:
+        edit = WholeNumberEdit(may_be_none=True)
+        edit.setPlaceholderText(hint)
+        return edit
+    choices = list(parameter.words or _CHOICES[parameter.type])
+    if value is not None and value not in choices:
+        choices.append(value)
+    return ComboField([(None, hint), *((choice, _format_value(parameter, choice)) for choice in choices)])
+
+
+def _format_value(parameter: StatuteParameterSpec, value: Any) -> str:
     if parameter.type is ParameterType.YES_NO:
-        return ComboField([(True, _("yes")), (False, _("no"))])
-    if parameter.type is ParameterType.WORD:
-        return ComboField([(str(choice), _(text)) for choice, text in parameter.words.items()])
+        return _("yes") if value else _("no")
+    if value in (None, NO_LIMIT):
+        is_maximum = parameter.type is ParameterType.LIMIT and parameter.name != "secret_if_asked_by"
+        return _("no limit") if is_maximum else _("none")
     if parameter.type is ParameterType.FRACTION:
-        return FractionField()
-    return WholeNumberEdit(may_be_none=parameter.type is ParameterType.LIMIT)
+        return format_fraction(Fraction(value))
+    if parameter.type is ParameterType.WORD:
+        return _(parameter.words[value])
+    return str(value)

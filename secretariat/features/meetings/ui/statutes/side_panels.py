@@ -18,7 +18,6 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.meetings.statutes.rows import StatuteEffect, StatuteEffectsPreview, StatutesInterview
 from secretariat.features.meetings.statutes.rules import StatuteAnswer, StatuteQuestion
-from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
 from secretariat.features.meetings.statutes.text import iter_answer_pieces
 from secretariat.features.meetings.ui.statutes.highlighted_text import HighlightedStatutesText
 from secretariat.ui import theme
@@ -154,23 +153,24 @@ class QuestionList(Panel):
         self.no_match_label.setVisible(not visible_chapters)
 
 
-_NUMBERS = {key: number for number, key in enumerate(QUESTIONS_BY_KEY, start=1)}
-
-
 class StatuteEffectsPanel(Panel):
     """Show the effects of the rules. ``delete_requested`` carries the date of the answer to delete."""
 
     delete_requested = Signal(object)
 
-    def __init__(self) -> None:
+    def __init__(self, question_keys: Sequence[str]) -> None:
         super().__init__("window", margins=(16, 14, 16, 14), spacing=12)
+        self._numbers = {key: number for number, key in enumerate(question_keys, start=1)}
         self.highlighted: QWidget | None = None
 
     def show_effects(self, outcome: StatuteEffectsPreview, highlighted_key: str) -> None:
         """Show the main effects of the statutes and the highlighted one, in question order."""
         card = _build_card(_("Effect of your rules"), format_assembly_caption(outcome))
         effects = [effect for key, effect in outcome.after.items() if effect.is_shown_always or key == highlighted_key]
-        widgets = {effect.key: _build_effect_entry(effect, highlighted_key) for effect in effects}
+        widgets = {
+            effect.key: _build_effect_entry(effect, self._numbers[effect.question], highlighted_key)
+            for effect in effects
+        }
         for index, (key, entry) in enumerate(widgets.items()):
             card.add(
                 *([divider_line()] if index and highlighted_key not in (key, effects[index - 1].key) else []), entry
@@ -241,8 +241,8 @@ def _build_card(title: str, subtitle: str = "") -> CardPanel:
     return card
 
 
-def _build_effect_entry(effect: StatuteEffect, highlighted_key: str) -> QWidget:
-    detail = effect.detail or (_("question {number}", number=_NUMBERS[effect.question]) if effect.is_law else "")
+def _build_effect_entry(effect: StatuteEffect, question_number: int, highlighted_key: str) -> QWidget:
+    detail = effect.detail or (_("question {number}", number=question_number) if effect.is_law else "")
     bar = []
     if effect.share is not None:
         part = BarPart(value=effect.share, token="accent", text=effect.value)

@@ -1,0 +1,200 @@
+"""Edit, in one form, the rules of the statutes that no question sets."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from functools import partial
+from itertools import groupby
+from typing import Any
+
+from PySide6.QtWidgets import QLineEdit
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.roles import Permission
+from secretariat.core.routes import StatutesRoute
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rows import StatuteRow
+from secretariat.features.association.rules import (
+    MeetingKind,
+    StatuteParameterSpec,
+    resolve_statutes,
+)
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, select_rules_in_force
+from secretariat.features.meetings.statutes.rules.questions import list_other_rules
+from secretariat.features.meetings.ui.labels_and_status_pills import list_meeting_kinds
+from secretariat.features.meetings.ui.statutes.rule_fields import NO_LIMIT, build_statute_control
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.settings_section import SettingsSection
+from secretariat.ui.permissions import needs, restrict
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    clear_layout,
+    column,
+    divider_line,
+    fill_layout,
+    icon_button,
+    row,
+)
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
+from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_ADVANCE_VOTE_RULES = ("quorum_counts_advance", "advance_for_elections_only", "advance_vote_prevails")
+_ORGANISATION_RULES = ("votes_by_college", "empty_college", "seats_per_organisation", "seats_per_group")
+
+
+class StatutesSection(SettingsSection):
+    """Show the latest value of each rule of one kind of meeting, and save those that the user changes."""
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__(
+            context,
+            _("Statutes"),
+            _("This page holds the less common rules. The usual ones are in “Your statutes”."),
+        )
+        self._rows: Sequence[StatuteRow] | None = None
+        self._latest: dict[str, StatuteRow] = {}
+        self.kind = ComboField(list_meeting_kinds(context.features))
+        self.kind.setMinimumContentsLength(24)
+        self.kind.setAccessibleName(_("Kind of meeting"))
+        self.kind.currentIndexChanged.connect(self._show_form)
+        self.form: FormWidget | None = None
+        self._form_layout = column()
+        self._pill_layout = row()
+        questions = button(_("Your statutes…"), icon="vote", on=self._open_questionnaire)
+        self.body.add(row(questions, None, self.kind), self._form_layout, None)
+        self.record = button(_("Save"), "primary", on=self.save)
+        fill_layout(self.outer, divider_line(), row(self._pill_layout, None, self.record, margins=(24, 10, 24, 12)))
+
+    def _open_questionnaire(self) -> None:
+        self.window().close()
+        self.context.go_to(StatutesRoute())
+
+    def load(self) -> None:
+        self.run_query(lambda app: app.association.statute_rows(), self._on_loaded)
+
+    def _on_loaded(self, rows: Sequence[StatuteRow]) -> None:
+        if rows != self._rows:
+            self._rows = rows
+            self._show_form()
+
+    def _list_rules(self) -> list[StatuteParameterSpec]:
+        hidden = (
+            *(() if "evoting" in self.context.features else _ADVANCE_VOTE_RULES),
+            *(() if self.context.member_kind.has_organisations else _ORGANISATION_RULES),
+        )
+        return [parameter for parameter in list_other_rules(self.kind.value()) if parameter.name not in hidden]
+
+    def _show_form(self) -> None:
+        if self._rows is None:
+            return
+        kind: MeetingKind = self.kind.value()
+        self._latest = select_rules_in_force(self._rows, kind, date.max)
+        form = FormWidget()
+        restrict(Permission.SECRETARIAT, form)
+        form.add(
+            "effective_on",
+            _("Date of the change"),
+            DateEdit(DateTense.ENTRY, today=self.context.today),
+            7,
+            help=_("Leave empty, unless an assembly has changed the rule."),
+        )
+        values: dict[str, Any] = {}
+        for group, parameters in groupby(self._list_rules(), lambda parameter: parameter.group):
+            form.add_section(_(group.label))
+            for parameter in parameters:
+                others = [rule for rule in self._rows if (rule.meeting_kind, rule.name) != (kind, parameter.name)]
+                default = getattr(resolve_statutes(others, kind, date.max), parameter.name)
+                values |= self._add_rule(form, parameter, default)
+        form.set_values(values)
+        form.submitted.connect(self.save)
+        self.form = form
+        clear_layout(self._form_layout)
+        fill_layout(self._form_layout, form)
+        clear_layout(self._pill_layout)
+        fill_layout(self._pill_layout, DraftAutosavePill(self.context.drafts, self._get_draft_name(), form))
+
+    def _add_rule(self, form: FormWidget, parameter: StatuteParameterSpec, default: Any) -> dict[str, Any]:
+        """Add the fields of a rule, and return their recorded values by key."""
+        rule = self._latest.get(parameter.name)
+        value, article = _read_rule(rule)
+        article_key = f"{parameter.name}:article"
+        day = format_short_date(rule.effective_on) if rule and rule.effective_on != SINCE_ALWAYS else ""
+        control = build_statute_control(parameter, value, default)
+        form.add(parameter.name, _(parameter.label), control, 9, help=_("from {day} on", day=day) if day else "")
+        form.add(article_key, _("Article"), QLineEdit(), 2)
+        if rule and day:
+            name = _("Remove the value of {day}", day=day)
+            form.add_widget(icon_button("trash", name, on=partial(self._remove, rule.id), compact=True), 1)
+        return {parameter.name: value, article_key: article}
+
+    def _get_draft_name(self) -> str:
+        return f"statutes:{self.kind.value()}"
+
+    def _build_commands(self, values: dict[str, Any]) -> list[SetStatute]:
+        commands = []
+        for name in (parameter.name for parameter in self._list_rules() if parameter.name in values):
+            typed = (values[name], values[f"{name}:article"])
+            if typed != _read_rule(self._latest.get(name)):
+                commands.append(self._build_command(name, *typed, values["effective_on"]))
+        if not commands:
+            raise UserError(N_("No rule was changed."))
+        return commands
+
+    def _build_command(self, name: str, value: Any, article: str, changed_on: date | None) -> SetStatute:
+        """Build the command that changes a rule from a date or, without one, corrects its latest value."""
+        since = self._latest[name].effective_on if name in self._latest else SINCE_ALWAYS
+        if changed_on is not None and changed_on < since:
+            message = N_("Other statutes have been in force since {day}. Choose another date.")
+            raise ValidationError({"effective_on": UserError(message, day=format_short_date(since))})
+        try:
+            return SetStatute(
+                meeting_kind=self.kind.value(),
+                name=name,
+                value=None if value == NO_LIMIT else value,
+                article=article,
+                effective_on=changed_on or since,
+                is_silent=value is None,
+            )
+        except ValidationError as error:
+            raise ValidationError({name: next(iter(error.errors.values()))}) from error
+
+    @needs(Permission.SECRETARIAT)
+    def save(self) -> None:
+        """Save the changed rules as one action."""
+        if self.form is None:
+            return
+        draft_name = self._get_draft_name()
+        if commands := build_command_from_form(self.form, self._build_commands, on_refused=self.show_error):
+            self.submit(
+                self.form,
+                commands,
+                lambda app, submitted: app.association.set_statute(*submitted),
+                lambda _result: self.context.drafts.discard(draft_name),
+            )
+
+    def show_error(self, error: UserError) -> None:
+        """Show the error on its field, or else at the top."""
+        if self.form is not None and show_field_errors(self.form, error):
+            self.form.focus(self.form.invalid_keys()[0])
+        else:
+            super().show_error(error)
+
+    @needs(Permission.SECRETARIAT)
+    def _remove(self, rule_id: int) -> None:
+        self.run_change(lambda app: app.association.remove_statute(rule_id))
+
+
+def _read_rule(rule: StatuteRow | None) -> tuple[Any, str]:
+    """Return the value and the article of a rule as the form holds them."""
+    if rule is None:
+        return None, ""
+    if rule.is_silent:
+        return None, rule.article
+    return NO_LIMIT if rule.value is None else rule.value, rule.article
