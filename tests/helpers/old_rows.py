@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from datetime import date
+from datetime import UTC, date, datetime
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -15,7 +15,7 @@ from secretariat.application import Application
 from secretariat.db.store import Store
 from tests.helpers.revisions import create_at_revision
 
-_ANY = {bool: False, int: 0, str: "", date: date(2025, 1, 1)}
+_ANY = {bool: False, int: 0, str: "", date: date(2025, 1, 1), datetime: datetime(2025, 1, 1, tzinfo=UTC)}
 
 
 def insert_row(connection: sa.Connection, name: str, /, **given: Any) -> None:

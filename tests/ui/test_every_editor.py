@@ -138,7 +138,6 @@ from secretariat.features.meetings.live_meeting.commands import (
 )
 from secretariat.features.meetings.minutes.commands import (
     AddAnnex,
-    CorrectEarlierRound,
     CorrectMovement,
     CorrectOpening,
     CorrectPause,
@@ -1074,7 +1073,6 @@ BLIND = {
     (secretariat.features.newsletter.ui.page, SetBlock),
     (secretariat.features.meetings.ui.minutes.fact_actions, WriteResolution),
     # One fact of a sitting, told whole: the last to tell it is believed.
-    CorrectEarlierRound,
     CorrectMovement,
     CorrectPause,
     CorrectVote,

@@ -127,7 +127,6 @@ def test_the_currency_cannot_change_once_amounts_exist(opened: MainWindow, setti
 
 def test_only_the_changed_rules_are_saved_as_one_action(opened: MainWindow, settings: SettingsDialog) -> None:
     section: StatutesSection = _section(settings, opened, "statutes")
-    settings.grab().save("/tmp/r_4.png")
     app = opened.context.opened
     before = app.association.statute_rows()
     section.kind.set_value(MeetingKind.MIXED)
@@ -135,7 +134,6 @@ def test_only_the_changed_rules_are_saved_as_one_action(opened: MainWindow, sett
     section.form.restore_draft({"quorum": "2/3", "quorum:article": "99", "max_proxies": "none", "casting_vote": False})
     section.save()
     settle(opened)
-    settings.grab().save("/tmp/r_5.png")
     changed = {rule.name: (rule.value, rule.article) for rule in app.association.statute_rows() if rule not in before}
     assert {name: value for name, (value, _article) in changed.items()} == {
         "quorum": "2/3",

@@ -10,6 +10,8 @@ from secretariat.application import Application
 from secretariat.core.errors import StaleRecordError, ValidationError
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.meetings.decisions.commands import SaveDecision
+from secretariat.features.members.commands import AddMember
+from secretariat.features.members.rules import PartyKind
 from secretariat.features.tasks.commands import SaveTask
 from tests.helpers.services.decisions import board
 from tests.helpers.statutes import record_usual_statutes
@@ -89,3 +91,14 @@ def test_a_decision_changed_elsewhere_is_not_overwritten(app: Application) -> No
 def test_a_decision_says_something() -> None:
     with pytest.raises(ValidationError):
         SaveDecision(meeting_id=1, text="  ")
+
+
+def test_erasing_the_person_in_charge_erases_their_name_from_the_task(app: Application) -> None:
+    person_id = app.members.add_member(
+        AddMember(kind=PartyKind.PERSON, first_name="Léa", last_name="Vasseneix", joined_on=date(2020, 1, 1))
+    )
+    decide(app, board(app, date(2027, 5, 11)), "Charte", person_id=person_id)
+    assert [task.assignee for task in app.notes.tasks()] == ["Léa Vasseneix"]
+    app.privacy.anonymise([person_id])
+    (task,) = app.notes.tasks()
+    assert "Vasseneix" not in task.assignee
