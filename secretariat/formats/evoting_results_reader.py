@@ -62,12 +62,22 @@ def _parse_table(data: bytes, name: str) -> dict[str, Any]:
         for tool, pattern in _HEADERS.items():
             if re.fullmatch(pattern, folded):
                 body = [data_row for data_row in rows[index + 1 :] if data_row.cells != row.cells]
+                if not any(row.cells[1:]) and (start := _find_headers(body)) is not None:
+                    # The line that names the tool is only a title.
+                    return _build_table_fields(tool, body[start].cells, body[start + 1 :])
                 return _build_table_fields(tool, _normalize_headers(tool, row.cells, rows[:index]), body)
     if len(rows) > 1 and len(rows[0].cells) > 2 and not rows[0].cells[0] and not rows[0].cells[-1]:
         return _parse_framadate(rows)
+    if (start := _find_headers(rows)) and not rows[start].cells[0]:
+        return _build_table_fields("", rows[start].cells, rows[start + 1 :])
     table = read_table(data, file_name=name)
     warnings = table.warnings if table.has_header else ()
     return _build_table_fields("", table.headers if table.has_header else (), table.rows) | {"warnings": list(warnings)}
+
+
+def _find_headers(rows: Sequence[Row]) -> int | None:
+    """Find the first row that has more than a title in its first cell."""
+    return next((index for index, row in enumerate(rows[:MAX_PREAMBLE_ROWS]) if any(row.cells[1:])), None)
 
 
 def _normalize_headers(tool: str, headers: Sequence[str], above: Sequence[Row]) -> Sequence[str]:

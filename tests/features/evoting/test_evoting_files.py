@@ -13,7 +13,11 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.evoting.rules.ballot_parsing_and_validity import SET_ASIDE, BallotStatus
 from secretariat.features.evoting.rules.column_detection import VoteColumnRole
-from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportPreview
+from secretariat.features.evoting.rules.import_preview import (
+    VoteImportBlocker,
+    VoteImportPreview,
+    may_store_original_file,
+)
 from secretariat.features.evoting.rules.poll_and_answer_matching import parse_vote_timestamps
 from secretariat.features.evoting.rules.voter_list_export import (
     VotingTool,
@@ -202,7 +206,28 @@ def test_the_rank_of_an_answer_is_no_member_number(held: EvotingSample) -> None:
         "ID,Start time,Email,Rapport moral", *(f"{rank},5/12/26 10:00,anonymous,Pour" for rank in (1, 2))
     )
     reading = held.examine(file)
-    assert (reading.blocker, counts(reading)) == (VoteImportBlocker.COLUMNS, [])
+    assert (reading.voter_count, counts(reading)) == (0, [(2, 0, 0)])
+    assert reading.blocker is VoteImportBlocker.FILE
+
+
+def test_ballots_without_names_are_totals_whose_times_are_not_kept(held: EvotingSample) -> None:
+    held.app.voting.set_method(held.first, VoteProcedure.SECRET)
+    choices = enumerate(("Pour;Pour", "Pour;Contre", "Contre;Pour", "Pour;Abstention"), start=1)
+    file = build_vote_file(
+        "Réponse n°;Envoyée le;Rapport moral;Comptes 2025",
+        *(f"a{rank};2026-05-12 09:0{rank};{choice}" for rank, choice in choices),
+    )
+    context = held.app.service(EvotingService).load_import_context(held.meeting)
+    assert not may_store_original_file(held.examine(file), context)
+    reading = held.import_votes(file, build_vote_file("Numéro", "0001", "0002", "0003", "0004"))
+    assert (reading.voter_count, counts(reading)) == (4, [(3, 1, 0), (2, 1, 1)])
+
+
+@pytest.mark.parametrize("title", ["Text option", "Sondage"])
+def test_titles_above_the_headers_are_skipped(held: EvotingSample, title: str) -> None:
+    lines = (",Rapport moral,Comptes 2025", "0001,Oui,Oui", "0002,Oui,Non", "0003,Non,Oui")
+    reading = held.examine(build_vote_file(f"{title},,", "Assemblée de décembre,,", *lines))
+    assert (reading.blocker, counts(reading)) == (None, [(2, 1, 0), (2, 1, 0)])
 
 
 def test_a_word_that_is_not_understood_is_asked_once_and_remembered(held: EvotingSample) -> None:

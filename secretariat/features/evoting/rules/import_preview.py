@@ -12,6 +12,7 @@ from datetime import datetime, time
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list, format_long_date
+from secretariat.features.evoting.rules.anonymous_ballots import count_anonymous_ballots, has_anonymous_ballots
 from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
@@ -187,9 +188,13 @@ class VoteImportPreview:
             self.blocker, self.obstacle = blocker, (message, values)
 
 
-def classify_vote_file(file: VoteFile) -> str:
+def classify_vote_file(file: VoteFile, context: VoteImportContext) -> str:
     """Classify a vote file as ``people``, ``totals`` or ``questions``; an import uses one of each."""
-    return "questions" if file.questions else "totals" if file.results or parse_table_totals(file) else "people"
+    if file.questions:
+        return "questions"
+    if file.results or parse_table_totals(file) or has_anonymous_ballots(file, context):
+        return "totals"
+    return "people"
 
 
 def preview_vote_import(
@@ -199,7 +204,7 @@ def preview_vote_import(
 
     Of two files of the same kind, the last is used.
     """
-    files_by_kind = {classify_vote_file(file): file for file in files}
+    files_by_kind = {classify_vote_file(file, context): file for file in files}
     preview = VoteImportPreview(
         table=files_by_kind.get("people"), result=files_by_kind.get("totals"), replaces=answers.replaces
     )
@@ -229,10 +234,13 @@ def preview_vote_import(
                 VoteImportBlocker.COLUMNS,
                 N_("The voters’ column was not found. Select it with the list above each column."),
             )
-    totals = _read_totals(preview, files_by_kind.get("questions"))
-    if not answers.forgets and all(total.shown for total in totals):
-        topics.assume_poll_order(list(dict.fromkeys(total.topic for total in totals)))
-    file_counts = map_totals_to_polls(totals, context, parser, topics)
+    if preview.result is not None and preview.needs_totals and has_anonymous_ballots(preview.result, context):
+        file_counts = count_anonymous_ballots(preview.result, context, parser, topics)
+    else:
+        totals = _read_totals(preview, files_by_kind.get("questions"))
+        if not answers.forgets and all(total.shown for total in totals):
+            topics.assume_poll_order(list(dict.fromkeys(total.topic for total in totals)))
+        file_counts = map_totals_to_polls(totals, context, parser, topics)
     preview.prompts = (
         *preview.columns.prompts,
         *topics.prompts.values(),
@@ -258,8 +266,10 @@ def preview_vote_import(
 
 def may_store_original_file(preview: VoteImportPreview, context: VoteImportContext) -> bool:
     """Return whether the vote file can be stored as is: no cell may reveal a secret choice (AG-31)."""
-    if preview.table is None or not context.has_secret_vote:
+    if not context.has_secret_vote:
         return True
+    if preview.table is None:  # The time or order of a ballot may reveal its voter.
+        return preview.result is None or not has_anonymous_ballots(preview.result, context)
     return preview.needs_totals and all(preview.columns.meanings)
 
 

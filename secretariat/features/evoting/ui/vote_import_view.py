@@ -162,9 +162,17 @@ class VoteImportView(EvotingSplitView):
 
         A file of individual ballots is always replaced, never combined with later files.
         """
-        kinds = {classify_vote_file(file) for file in files}
+        context = self.import_context
+        if context is None:  # Nothing was shown or chosen yet, and the preview takes the last file of each kind.
+            self.files = (*self.files, *files)
+            self.update_options()
+            return
+        kinds = {classify_vote_file(file, context) for file in files}
         has_votes = self.preview is not None and not self.preview.needs_totals
-        self.files = (*(file for file in self.files if classify_vote_file(file) not in kinds and not has_votes), *files)
+        self.files = (
+            *(file for file in self.files if classify_vote_file(file, context) not in kinds and not has_votes),
+            *files,
+        )
         if "people" in kinds or has_votes:
             meanings = {key: meaning for key, meaning in self.answers.meanings.items() if not key.startswith("column")}
             self.answers = replace(self.answers, people={}, meanings=meanings, is_confirmed=False, replaces=False)
