@@ -63,7 +63,7 @@ def write_demo_documents(folder: Path) -> list[Path]:
                 secretariat(["--db", str(file), *extract, str(folder / f"extract-{meeting.reference}.pdf")])
         proposed = app.short_minutes.propose().content
         text = "## 1. Concert\n\n**✓ Décision :** louer le piano.\n\n- **→ À faire :** demander un devis."
-        notes_id = app.short_minutes.save(None, proposed, replace(proposed, text=text)).page.meeting_id
+        notes_id = app.short_minutes.save(None, proposed, replace(proposed, text=text)).meeting_id
         assert notes_id is not None
         app.minute_book.print_minutes(notes_id, folder / "notes-draft.pdf")
         app.short_minutes.finish(notes_id)

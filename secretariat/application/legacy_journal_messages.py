@@ -6,6 +6,11 @@ from secretariat.core.i18n import N_
 
 RETIRED_MESSAGES = (
     N_("Vote on the scale saved"),
+    N_("Resolution {number}: proposal {letter} selected"),
+    N_("Resolution {number}: version {letter} selected"),
+    N_("Resolution {number}: round closed"),
+    N_("Tie on resolution {number} broken"),
+    N_("Voting method of resolution {number} changed"),
     N_("Action “{name}” changed"),
     N_("Action “{name}” recorded"),
     N_("Action “{name}” removed"),

@@ -354,7 +354,7 @@ class _ClubBuilder:
                 followed=tuple(replace(task, is_done=True) for task in proposed.followed),
                 text=text.format(due=format_short_date(day + timedelta(weeks=3))),
             )
-            meeting_id = service.save(None, proposed, content).page.meeting_id
+            meeting_id = service.save(None, proposed, content).meeting_id
             if meeting_id is not None and weeks > 1:
                 service.finish(meeting_id)
 

@@ -23,7 +23,6 @@ from secretariat.features.mail.queries import PendingMessage
 from secretariat.features.mail.rows import Addressee, MailAttachment, build_addressee
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.template_engine import compile_template
-from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import merge_texts
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
 from secretariat.features.members.rules import Purpose
@@ -236,7 +235,7 @@ class NewsletterService(NewsletterLettersActions):
     def set_block(self, command: SetBlock) -> bool:
         """Enable or disable a block, or set its text. Raises an error if the template text is invalid.
 
-        Return True if another user changed the text meanwhile. Both versions are then merged, as for minutes.
+        Return True if another user changed the text meanwhile. The new text then follows theirs.
         """
         if isinstance(command.text, str):
             compile_template(NEWSLETTER, command.text)
@@ -247,9 +246,7 @@ class NewsletterService(NewsletterLettersActions):
             expected_texts = {text.strip() for text in (command.over, command.text, "") if isinstance(text, str)}
             has_conflict = command.over is not None and block.text.strip() not in expected_texts
             if isinstance(command.text, str):
-                block.text = (
-                    merge_texts(command.over or "", command.text, block.text).text if has_conflict else command.text
-                )
+                block.text = f"{block.text.strip()}\n\n{command.text.strip()}\n" if has_conflict else command.text
             return has_conflict
 
     def add_block(self, command: AddBlock) -> int:

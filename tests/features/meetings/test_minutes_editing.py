@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import threading
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -13,7 +12,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.live_meeting.commands import TakeNote
 from secretariat.features.meetings.live_meeting.rules import MovementKind
@@ -26,8 +25,6 @@ from secretariat.features.meetings.minutes.commands import (
     RecordExternalConvocation,
     WriteResolution,
 )
-from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
-from secretariat.features.meetings.minutes.rules.fact_placeholders import strip_fact_references, sync_fact_references
 from secretariat.features.meetings.minutes.service.vote_recalculation import ResultWouldChangeError
 from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
 from secretariat.features.meetings.service.base_and_state_checks import MinutesLockedError
@@ -61,47 +58,25 @@ def voted(meeting: int, when: datetime, yes: int, no: int = 0, resolution: int |
     )
 
 
-def test_two_seats_that_type_at_once_lose_nothing(app: Application, clock: FixedClock) -> None:
-    """Each goes on in a paragraph of its own and adds others, from the text that it saw last."""
+def test_a_text_that_a_colleague_changed_is_not_overwritten(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
-    begun, start = sync_fact_references("", app.minutes.page(meeting).entries), threading.Barrier(2)
-    faults: list[BaseException] = []
-
-    def write(workstation: Application, who: str) -> None:
-        kept, text, line = "", begun.replace("{{opening}}", f"{{{{opening}}}}\n\n{who} dit"), f"{who} dit"
-        try:
-            start.wait()
-            for rank in range(8):
-                text = text.replace(line, f"{line} mot{rank}").replace("{{end}}", f"{who} ajoute {rank}\n\n{{{{end}}}}")
-                both = workstation.minutes.save_text(meeting, kept, text)
-                assert both.conflicts == ()
-                kept, text, line = both.text, both.text, f"{line} mot{rank}"
-        except BaseException as error:
-            faults.append(error)
-
     with other_workstation(app) as other:
-        threads = [threading.Thread(target=write, args=args) for args in ((app, "Léa"), (other, "Noé"))]
-        for thread in threads:
-            thread.start()
-        for thread in threads:
-            thread.join()
-    assert faults == []
-    body = app.meetings.minutes(meeting).body
-    assert sync_fact_references(body, app.minutes.page(meeting).entries) == body
-    wanted = [f"{who} ajoute {rank}" for who in ("Léa", "Noé") for rank in range(8)]
-    wanted += [f"{who} dit {' '.join(f'mot{rank}' for rank in range(8))}" for who in ("Léa", "Noé")]
-    assert sorted(split_paragraphs(strip_fact_references(body))) == sorted(wanted)
+        other.minutes.save_text(meeting, "", "Noé\n")
+    with pytest.raises(StaleRecordError):
+        app.minutes.save_text(meeting, "", "Léa\n")
+    assert app.meetings.minutes(meeting).body == "Noé\n"
 
 
 def test_a_stretch_of_typing_is_one_line_of_the_history_and_one_step_of_undo(
     app: Application, clock: FixedClock
 ) -> None:
     meeting = held(app, clock)
-    text = app.minutes.save_text(meeting, "", "Un\n").text
+    app.minutes.save_text(meeting, "", "Un\n")
     lines = len(app.history(limit=200))
     for word in ("a", "b", "c", "d"):
         clock.instant += timedelta(minutes=2)
-        text = app.minutes.save_text(meeting, text, f"{text.strip()} {word}\n").text
+        text = app.meetings.minutes(meeting).body
+        app.minutes.save_text(meeting, text, f"{text.strip()} {word}\n")
     assert len(app.history(limit=200)) == lines + 2
     app.undo()
     assert app.meetings.minutes(meeting).body == "Un a b\n"

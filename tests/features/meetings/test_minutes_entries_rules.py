@@ -9,7 +9,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.core.date_parsing_and_holidays import find_nearest_datetime
-from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import join_paragraphs, split_paragraphs
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     expand_fact_references,
@@ -20,6 +19,7 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import (
 )
 from secretariat.features.meetings.minutes.rules.meeting_facts import ItemFact, NoteFact, PauseFact, ResolutionFact
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries
+from secretariat.features.meetings.minutes.rules.paragraphs import join_paragraphs, split_paragraphs
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from tests.helpers.rules.minutes_writing import meeting
 

@@ -13,7 +13,7 @@ from docx import Document
 from sqlalchemy import update
 
 from secretariat.application import Application
-from secretariat.core.errors import UserError
+from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import NameOfficers
@@ -43,7 +43,7 @@ def club(app: Application) -> Application:
 
 def edit(app: Application, page: ShortMinutesPage, *, is_correction: bool = False, **values: Any) -> ShortMinutesPage:
     after = replace(page.content, **values)
-    return app.short_minutes.save(page.meeting_id, page.content, after, is_correction=is_correction).page
+    return app.short_minutes.save(page.meeting_id, page.content, after, is_correction=is_correction)
 
 
 def write(app: Application, days_ago: int = 30, **values: Any) -> ShortMinutesPage:
@@ -151,9 +151,11 @@ def test_two_workstations_keep_each_others_changes(club: Application) -> None:
     page = write(club)
     edit(club, page, text=TEXT.replace("Concert", "Concert de mai"), place="Mairie")
     mine = replace(page.content, text=TEXT.replace("Concert", "Concert de juin"), starts=time(20))
-    saved = club.short_minutes.save(page.meeting_id, page.content, mine)
-    assert (saved.has_conflict, saved.page.content.place, saved.page.content.starts) == (True, "Mairie", time(20))
-    assert all(month in saved.page.content.text for month in ("de mai", "de juin"))
+    with pytest.raises(StaleRecordError):
+        club.short_minutes.save(page.meeting_id, page.content, mine)
+    saved = edit(club, page, starts=time(20)).content
+    assert (saved.place, saved.starts) == ("Mairie", time(20))
+    assert "de mai" in saved.text
 
 
 def test_finishing_needs_somebody_present_and_a_draft_can_be_deleted(club: Application) -> None:

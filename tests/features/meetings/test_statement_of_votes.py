@@ -11,10 +11,8 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.meetings.voting.commands import RecordRound
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
-from tests.helpers.rules.voting_methods import mentions
 from tests.helpers.services.board_sample import check_in_all_and_open, prepare_board
 from tests.helpers.services.voting_elections import add_election, stand
-from tests.helpers.services.voting_methods import HOURS, count, opened
 from tests.helpers.services.voting_sample import VotingSample, add_resolution, board_in_session
 
 
@@ -53,18 +51,6 @@ def test_minutes_hold_every_vote_and_an_extract_its_own(app: Application, clock:
     file = io.BytesIO()
     app.minute_book.print_extract(board.meeting, [1], file)
     assert {line[0] for line in held(file.getvalue())} == {"1"}
-
-
-def test_mentions_are_held_by_their_words(app: Application, clock: FixedClock) -> None:
-    board = opened(app, clock, HOURS)
-    count(board, mentions((0, 17, 0, 0, 0), (9, 0, 0, 0, 8), (0, 0, 0, 17, 0)))
-    app.voting.proclaim(board.resolution)
-    assert [line[1:] for line in counted(board)] == [
-        ("A. 7 h à 20 h", "Bien", "17", "Non retenue"),
-        ("B. 7 h à 22 h", "Très bien", "9", "Retenue"),
-        ("B. 7 h à 22 h", "À rejeter", "8", "Retenue"),
-        ("C. Avec un badge", "Insuffisant", "17", "Non retenue"),
-    ]
 
 
 def test_candidates_are_held_with_their_yes_and_their_no(app: Application, clock: FixedClock) -> None:

@@ -18,7 +18,6 @@ from secretariat.features.meetings.voting.service.vote_reset import VotesAlready
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.services.minutes_votes import written
 from tests.helpers.services.voting_elections import add_election, stand
-from tests.helpers.services.voting_methods import VERSIONS
 from tests.helpers.services.voting_sample import VotingSample, add_resolution, board_in_session
 from tests.helpers.tables import assert_undoable
 
@@ -64,8 +63,6 @@ def test_a_whole_list_is_elected_by_one_vote_which_gives_the_mandates(app: Appli
     assert "Un seul vote pour tous" in first_page(board, election)
     with pytest.raises(VoteStateError):
         app.voting.open_round(election)
-    with pytest.raises(VoteStateError):
-        app.voting.set_question(vote.id, VERSIONS)
     app.voting.open_vote(vote.id)
     with pytest.raises(VoteStateError):
         stand(board, election, "Noé")

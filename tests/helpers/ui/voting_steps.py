@@ -2,22 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 
-def choose_voting_method(hands: SimulatedUser, number: int, texts: Sequence[str] = ()) -> None:
-    """Choose voting method 1 to 5 with the M key, then type the ``texts`` of versions or proposals."""
+def choose_voting_method(hands: SimulatedUser, number: int) -> None:
+    """Choose voting method 1 to 3 with the M key."""
     hands.type(f"m{number}")
     hands.wait()
-    for text in texts:
-        hands.type(text)
-        hands.press("Return")
-    if texts:
-        hands.press("Ctrl+Return")
-        hands.wait()
 
 
 def count_keys(hands: SimulatedUser, keys: str) -> None:

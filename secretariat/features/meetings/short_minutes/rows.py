@@ -83,11 +83,3 @@ class ShortMinutesPage:
     versions: tuple[SignedDocumentRow, ...]
     previous_text: str
     elections: tuple[str, ...] = ()  # a sentence for each election to offices
-
-
-@dataclass(frozen=True, slots=True)
-class SavedShortMinutes:
-    """Hold the result of a save. ``has_conflict`` is true if another workstation had changed the same thing."""
-
-    page: ShortMinutesPage
-    has_conflict: bool

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, fields, replace
+from dataclasses import dataclass, fields
 from datetime import date
 from difflib import SequenceMatcher
 from typing import Any
@@ -12,7 +12,6 @@ from typing import Any
 from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.text_normalization import collapse_spaces, normalize
-from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import merge_texts
 from secretariat.features.meetings.short_minutes.rows import ListedPerson, ShortMinutes
 from secretariat.features.tasks.rules import MAX_TASK_LENGTH
 
@@ -113,26 +112,7 @@ def pair_lines(old: Sequence[str], new: Sequence[str]) -> dict[int, int]:
     return pairs
 
 
-def merge_short_minutes(before: ShortMinutes, mine: ShortMinutes, theirs: ShortMinutes) -> tuple[ShortMinutes, bool]:
-    """Merge two edits of ``before``, and tell whether both changed the same thing.
-
-    Both versions of such a paragraph are kept; for any other value, ``mine`` wins.
-    """
-    text = merge_texts(before.text, mine.text, theirs.text)
-    conflicts: list[object] = [*text.conflicts]
-
-    def choose(old: Any, own: Any, other: Any) -> Any:
-        if own != old and other not in (old, own):
-            conflicts.append(own)
-        return other if own == old else own
-
-    def merge_rows(name: str, key: str) -> tuple[Any, ...]:
-        old, own, other = ({getattr(row, key): row for row in getattr(side, name)} for side in (before, mine, theirs))
-        rows = (choose(old.get(id_), own.get(id_), other.get(id_)) for id_ in {**own, **other})
-        return tuple(filter(None, rows))
-
-    values: dict[str, Any] = {"people": merge_rows("people", "key"), "followed": merge_rows("followed", "id")}
-    values["text"] = text.text
-    for name in {field.name for field in fields(mine)} - values.keys():
-        values[name] = choose(getattr(before, name), getattr(mine, name), getattr(theirs, name))
-    return replace(mine, **values), bool(conflicts)
+def find_edits(before: ShortMinutes, after: ShortMinutes) -> dict[str, Any]:
+    """Return the new value of each field that changed, by name."""
+    values = {field.name: getattr(after, field.name) for field in fields(after)}
+    return {name: value for name, value in values.items() if value != getattr(before, name)}

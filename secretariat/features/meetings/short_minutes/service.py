@@ -7,7 +7,7 @@ from datetime import date, time
 
 from sqlalchemy import select
 
-from secretariat.core.errors import UserError
+from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _
@@ -49,11 +49,10 @@ from secretariat.features.meetings.short_minutes.rows import (
     FollowedTask,
     ListedPerson,
     MinutesBody,
-    SavedShortMinutes,
     ShortMinutes,
     ShortMinutesPage,
 )
-from secretariat.features.meetings.short_minutes.rules import merge_short_minutes
+from secretariat.features.meetings.short_minutes.rules import find_edits
 from secretariat.features.meetings.text.letter_templates import SHORT_MINUTES, SHORT_MINUTES_DRAFT
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import Channel
@@ -84,31 +83,38 @@ class ShortMinutesService(MinutesOutputActions):
 
     def save(
         self, meeting_id: int | None, before: ShortMinutes, after: ShortMinutes, *, is_correction: bool = False
-    ) -> SavedShortMinutes:
-        """Save an edit of ``before``, merged with those of other workstations. The meeting is created if needed.
+    ) -> ShortMinutesPage:
+        """Save the fields that differ from ``before``. The meeting is created if needed.
 
         Finished minutes change only with ``is_correction``, which starts their next version.
+        Raises ``StaleRecordError`` if a colleague changed one of these fields.
         """
         with self._store.write("") as unit:
             if after.held_on > self._today(unit):
                 raise ShortMinutesError(N_("This meeting has not taken place yet. Check its date."))
             if meeting_id is None:
-                meeting, stored, merged, has_conflict = _create_meeting(unit, after), before, after, False
+                meeting = _create_meeting(unit, after)
+                stored = before
+                content = after
             else:
                 meeting = _lock_short_meeting(unit, meeting_id)
                 page = queries.load_page(unit.session, meeting)
-                stored, (merged, has_conflict) = page.content, merge_short_minutes(before, after, page.content)
-                if page.is_finished and merged == stored:
-                    return SavedShortMinutes(page, has_conflict)
+                stored = page.content
+                content = replace(stored, **find_edits(before, after))
+                if page.is_finished and content == stored:
+                    return page
                 if page.is_finished and not is_correction:
                     raise ShortMinutesError(
                         N_("These notes were finished in the meantime. Choose “Correct” to keep your changes.")
                     )
-                merged = replace(merged, body=stored.body) if page.versions else merged
-            _store_content(unit, meeting, stored, merged)
+                for name in find_edits(stored, content):
+                    if getattr(before, name) != getattr(stored, name):
+                        raise StaleRecordError
+                content = replace(content, body=stored.body) if page.versions else content
+            _store_content(unit, meeting, stored, content)
             unit.label(N_("Notes of “{title}” saved"), title=meeting.title)
             unit.coalesce_autosave()
-            return SavedShortMinutes(queries.load_page(unit.session, meeting), has_conflict)
+            return queries.load_page(unit.session, meeting)
 
     def finish(self, meeting_id: int) -> None:
         """Lock the minutes and add them to the minute book, as a new version if they were corrected."""

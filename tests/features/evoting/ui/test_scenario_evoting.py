@@ -17,7 +17,7 @@ from tests.helpers.ui.evoting_steps import drop, find_evoting_dialog
 from tests.helpers.ui.minutes_editor_steps import scroll_to_text
 from tests.helpers.ui.signing_steps import dialog, visible_text
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.voting_steps import choose_voting_method, count_boxes, read_result_strip
+from tests.helpers.ui.voting_steps import count_boxes, read_result_strip
 
 MEMBERS = (
     "Madame Claire Aubert, Altimec",
@@ -88,9 +88,8 @@ MINUTES = (
     "Texte présenté : Le salon reçoit 9 000 €.",
     "Texte modifié en séance, proposé par Mme Renard : Le salon reçoit 12 000 €.",
     "Résolution adoptée par 6 voix pour, 2 contre et une abstention.",
-    "Version A : Méca Alpes Version B : Les Journées de la pièce Version C : Usinalp",
-    "Aucune version n’obtient les 5 voix requises (4 pour A, 3 pour B et 2 pour C). Un autre tour a lieu entre A et B.",
-    "La version B est retenue par 5 voix, contre 3 pour A ; 1 abstention.",
+    "Le salon s’appelle Usinalp.",
+    "Résolution adoptée par 5 voix pour, 3 contre et une abstention.",
     "3 sièges sont à pourvoir. Le scrutin est secret.",
     "Dépouillement : 15 bulletins, 1 blanc, 0 nul, 14 suffrages exprimés. Majorité relative : le plus grand nombre de"
     " voix l’emporte. 13 bulletins ont été déposés en ligne.",
@@ -127,7 +126,7 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     office.advance_to(9, 0, date(2027, 5, 10))
     office.make_meeting(is_usual=False, held_on="10/06/2027", starts="18:30", room="Salle Vercors", city="Grenoble")
     office.add_item("Budget 2027", details="Le salon reçoit 9 000 €.")
-    office.add_item("Nom du salon")
+    office.add_item("Nom du salon", details="Le salon s’appelle Usinalp.")
     office.add_item("Élection du conseil")
     office.pick_from_item_menu(3, "Élection et candidats…")
     office.enter_candidates("Aubert", "Morin", "Lenoir", "Haddad", seats="3")
@@ -150,12 +149,8 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     # The room alone votes on texts: 9 - 2 against - 1 abstention = 6 for, of 8 cast.
     office.advance_to(18, 55)
     office.vote("c2 a1 pr")
-    # 4 + 3 + 2 = 9 cast: it takes 5, and C is left behind. Then 3 + 5 = 8 cast: it takes 5 again, which B has.
-    office.advance_to(19, 10)
-    choose_voting_method(hands, 2, ["Méca Alpes", "Les Journées de la pièce", "Usinalp"])
-    office.vote("a4 b3 c2")
     office.advance_to(19, 15)
-    office.vote("a3 b5 sr")
+    office.vote("c3 p5 ar")
     # Online: Morin 5, Aubert 11, Haddad 7, Lenoir 9. Members 8 and 9 had not voted; their two papers name Aubert twice
     # and each other once: 13 + 2 = 15 ballots; Morin 6, Aubert 13, Haddad 8, Lenoir 10.
     office.advance_to(19, 30)

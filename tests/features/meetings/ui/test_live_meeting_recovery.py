@@ -17,12 +17,11 @@ from secretariat.features.meetings.rules import Ballot
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.voting.commands import RecordRound
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.service.election_rounds import LotRequiredError
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.live_meeting import Held, check_in_people, held, notice_texts  # noqa: F401  (fixtures)
 from tests.helpers.ui.live_meeting_election import answer
-from tests.helpers.ui.live_meeting_voting_methods import HOURS, app_theme, elect, sit
+from tests.helpers.ui.live_meeting_voting_methods import app_theme, elect, sit
 from tests.helpers.ui.signing_steps import dialog
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.voting_steps import choose_voting_method, count_boxes, read_result_strip
@@ -37,7 +36,7 @@ def is_visible(widget: QWidget) -> bool:
 def list_of_three(held: Held, hands: SimulatedUser, seats: str = "") -> ElectionSetupDialog:
     """Open the candidates dialog for a new bureau, add two names and type a third without adding it."""
     sit(held, hands, size=SMALL)
-    choose_voting_method(hands, 4)
+    choose_voting_method(hands, 3)
     asked = dialog(ElectionSetupDialog)
     asked.form.restore_draft({"body_id": CommitteeKind.BUREAU} | ({"seats": seats} if seats else {}))
     for name in ("Basile", "Clémence"):
@@ -68,7 +67,7 @@ def test_a_list_that_is_too_long_leads_back_to_its_seats(held: Held, hands: Simu
     assert is_visible(held.page.vote.card.candidates_button)
     app_theme(held)
     if is_by_keys:
-        choose_voting_method(hands, 4)
+        choose_voting_method(hands, 3)
     else:
         hands.click(held.page.vote.card.candidates_button)
     form = dialog(ElectionSetupDialog).form
@@ -81,7 +80,7 @@ def test_a_list_that_is_too_long_leads_back_to_its_seats(held: Held, hands: Simu
 
 def tie(held: Held, hands: SimulatedUser) -> int:
     election = elect(held, hands, 2, "Basile", "Clémence", "Damien")
-    choose_voting_method(hands, 3)
+    choose_voting_method(hands, 2)
     hands.press("Return")
     count_boxes(hands, 17, 0, 0, 15, 2, 9, 8, 9, 8)
     return election
@@ -139,17 +138,6 @@ def test_enter_in_the_empty_box_of_arrivals_opens_the_sitting_unless_struck_twic
     page.presence.check_in._repeat_guard.stop()
     hands.press("Return")
     assert held.app.live_meeting.detail(held.meeting).opened_at is not None
-
-
-def test_enter_proclaims_from_any_box_once_all_mentions_are_counted(held: Held, hands: SimulatedUser) -> None:
-    sit(held, hands, HOURS)
-    hands.type("a")
-    hands.wait(1000)
-    count_boxes(hands, 9, 8, 0, 0, 0, 4, 4, 4, 3, 2, 1)
-    hands.press("Return")
-    count_boxes(hands, 16)
-    hands.press("Return")
-    assert held.states()[0] is ResolutionState.ADOPTED
 
 
 def test_the_last_point_leads_to_the_closing_after_a_question(held: Held, hands: SimulatedUser) -> None:

@@ -27,11 +27,9 @@ from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.live_assembly import assembly, check_in_members, enable_colleges  # noqa: F401  (a fixture)
 from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
 from tests.helpers.ui.live_meeting_election import answer, plain
-from tests.helpers.ui.live_meeting_voting_methods import HOURS, VERSIONS, app_theme, elect, sit
+from tests.helpers.ui.live_meeting_voting_methods import app_theme, elect, sit
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.voting_steps import choose_voting_method, count_boxes, count_keys, read_result_strip
-
-SIZES = pytest.mark.parametrize("size", [(1366, 720), (911, 485)])
 
 
 def show_room_screen(held: Held, hands: SimulatedUser) -> ProjectorWindow:
@@ -43,31 +41,25 @@ def show_room_screen(held: Held, hands: SimulatedUser) -> ProjectorWindow:
 
 
 def test_m_and_a_digit_choose_the_way_and_counted_votes_are_asked_about(held: Held, hands: SimulatedUser) -> None:
-    first, page = sit(held, hands), held.page
+    election = elect(held, hands, 2, "Basile", "Clémence")
+    page = held.page
     hands.type("m")
     hands.wait(1000)
     assert page.method_actions.popup.isVisible()
     app_theme(held)
     hands.press("Esc")
     assert not page.method_actions.popup.isVisible()
-    choose_voting_method(hands, 2, ["Ici"])
-    assert page.method_actions.editor.form.invalid_keys() == ("proposals",)
-    hands.type("Ailleurs")
-    hands.press("Ctrl+Return")
-    hands.wait()
-    assert page.vote.card.voting_method_button.text() == "Choix entre 2 versions"
-    count_keys(hands, "a9 br")
-    assert read_result_strip(page)[:2] == ("Version A retenue", "9 voix sur 17, il en fallait 9.")
+    choose_voting_method(hands, 3)
+    count_keys(hands, "p9 cr")
     asked = answer(held)
     choose_voting_method(hands, 1)
     assert [title for title, _text in asked] == ["Recommencer ce vote ?"]
-    count_keys(hands, "pr")
-    assert held.app.voting.vote_detail(first).tally == VoteTally(for_count=17)
+    assert held.app.voting.election(election).kind is ElectionKind.SEVERAL
 
 
 def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: SimulatedUser) -> None:
     election, page = elect(held, hands, 2, "Basile", "Clémence", "Damien", "Léa"), held.page
-    choose_voting_method(hands, 3)
+    choose_voting_method(hands, 2)
     hands.press("Return")
     hands.wait()
     card = page.election.candidates
@@ -94,12 +86,12 @@ def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: Sim
     hands.press("Return")
     hands.wait()
     assert held.app.voting.election(election).is_closed
-    assert [line[2] for line in show_room_screen(held, hands).lines][:2] == ["6 oui, 10 non", "9 oui, 5 non"]
+    assert [line[1] for line in show_room_screen(held, hands).lines][:2] == ["6 oui, 10 non", "9 oui, 5 non"]
 
 
 def test_a_seat_for_which_nobody_is_approved_is_left_vacant(held: Held, hands: SimulatedUser) -> None:
     election = elect(held, hands, 2, "Basile", "Clémence")
-    choose_voting_method(hands, 3)
+    choose_voting_method(hands, 2)
     hands.press("Return")
     count_boxes(hands, 17, 0, 0, 8, 8, 9, 1)
     hands.press("Return", "Return")
@@ -114,11 +106,11 @@ def test_a_seat_for_which_nobody_is_approved_is_left_vacant(held: Held, hands: S
 def test_a_whole_list_takes_one_vote_unless_a_member_asks(held: Held, hands: SimulatedUser) -> None:
     election, page = elect(held, hands, 3, "Basile", "Clémence", "Damien"), held.page
     assert page.election.slate_button.isVisible()
-    choose_voting_method(hands, 4)
+    choose_voting_method(hands, 3)
     assert [point.key for point in page.points].count(f"election:{election}") == 1
     hands.click(page.vote.card.split_button)
     assert page.election.voting_method_button.text() == "Oui ou non par candidat"
-    choose_voting_method(hands, 4)
+    choose_voting_method(hands, 3)
     count_keys(hands, "p14 c1 ar")
     text, detail, verb = read_result_strip(page)
     assert (text, verb) == ("Les 3 candidats sont élus", "Proclamer l’élection")
@@ -153,7 +145,7 @@ def test_the_first_election_of_an_association_makes_its_body(
         hands.press("Return")
         hands.wait()
     else:
-        choose_voting_method(hands, 3)
+        choose_voting_method(hands, 2)
     shown = (widget for widget in QApplication.topLevelWidgets() if widget.isVisible())
     dialog = next(widget for widget in shown if isinstance(widget, ElectionSetupDialog))
     dialog.form.restore_draft({"term_months": 24})
@@ -236,7 +228,7 @@ def test_counts_typed_stay_when_an_older_reading_arrives_while_they_are_recorded
 ) -> None:
     """A secretary's trial on a slow computer: three of fourteen figures were lost, and 12 proclaimed for 13 shown."""
     election, page = elect(held, hands, 1, "Basile", "Clémence"), held.page
-    choose_voting_method(hands, 3)
+    choose_voting_method(hands, 2)
     hands.press("Return")
     hands.wait()
     count_boxes(hands, 17, 0, 0, 9, 5)
@@ -255,17 +247,15 @@ def test_counts_typed_stay_when_an_older_reading_arrives_while_they_are_recorded
 
 
 def test_the_result_stays_in_sight_in_a_low_window(held: Held, hands: SimulatedUser) -> None:
-    sit(held, hands, HOURS, (911, 485))
-    hands.type("a")
-    hands.wait(1000)
-    count_boxes(hands, 5, 5, 3, 2, "r", 4, 4, 4, 3, "r", 1, 1, 5, 5, "r")
+    sit(held, hands, (911, 485))
+    count_keys(hands, "a5 c3 pr")
     proclaim = held.page.vote.proclaim
     assert proclaim.visibleRegion().boundingRect() == proclaim.rect()
 
 
 def test_on_a_low_screen_the_bar_is_in_sight_below_a_text_of_two_lines(held: Held, hands: SimulatedUser) -> None:
-    sit(held, hands, VERSIONS, (911, 472))
-    count_keys(hands, "a5 b7 cr")
+    sit(held, hands, (911, 472))
+    count_keys(hands, "a5 c3 pr")
     held.page.resize(911, 472)  # which it can once it is compact
     hands.wait()
     vote = held.page.vote
@@ -277,7 +267,7 @@ def test_on_a_low_screen_the_bar_is_in_sight_below_a_text_of_two_lines(held: Hel
 
 def test_a_count_that_is_shown_anew_keeps_the_zero_of_who_has_every_yes(held: Held, hands: SimulatedUser) -> None:
     elect(held, hands, 2, "Basile", "Clémence")
-    choose_voting_method(hands, 3)
+    choose_voting_method(hands, 2)
     hands.press("Return")
     count_boxes(hands, "r", 0, 0, 17, 0, 9, 5)
     hands.wait(2_000)

@@ -22,8 +22,8 @@ from secretariat.db.store import Store
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.minutes.commands import CorrectMovement
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesFixTarget
-from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
 from secretariat.features.meetings.minutes.rules.fact_placeholders import strip_fact_references
+from secretariat.features.meetings.minutes.rules.paragraphs import split_paragraphs
 from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
@@ -385,39 +385,28 @@ def test_without_a_sitting_the_minutes_begin_from_the_agenda_and_are_completed_t
     assert guide.back.isVisible()
 
 
-def test_two_seats_write_at_once_and_only_the_same_paragraph_asks(
+def test_a_colleagues_change_keeps_the_typed_text_until_the_user_chooses(
     view: MinutesView, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
 ) -> None:
-    """MEETINGS-03"""
 
     def colleague_writes(old: str, new: str) -> None:
         with other_workstation(app) as other:
             kept = other.meetings.minutes(meeting).body
             other.minutes.save_text(meeting, kept, kept.replace(old, new))
 
-    write_below(view, hands, HUGO, "Un.")
-    hands.press("Return")
-    hands.type("Deux ")
-    colleague_writes("Un.", "Zéro.\n\nUn, dit Paul.")
-    hands.wait(600)
-    hands.type("voix")
-    hands.press("Return")
-    hands.wait(600)
-    colleague_writes("Zéro.", "Rien.")
-    app.store.poll()
-    settle()
-    hands.type("Trois")
-    hands.wait(600)
-    assert typed(app, meeting) == ["Rien.", "Un, dit Paul.", "Deux voix", "Trois"]
-    assert view.conflict_strip.isHidden()
-    for button, stays in ((view.keep_mine, "Trois ici"), (view.take_theirs, "Trois là ici")):
-        colleague_writes("Trois", "Trois là")
+    write_below(view, hands, HUGO, "Un")
+    for button, stays in ((view.conflict_strip.keep_mine, "Un ici"), (view.conflict_strip.take_theirs, "Un là ici")):
+        colleague_writes("\nUn", "\nUn là")
         hands.type(" ici")
         hands.wait(600)
-        assert len(typed(app, meeting)) == 5
+        assert typed(app, meeting)[0].startswith("Un là")
+        assert "Un ici" in editor_text(view)
         assert_no_cut_text(view.conflict_strip)
         hands.click(button)
-        assert (typed(app, meeting)[3:], view.conflict_strip.isHidden()) == ([stays], True)
+        settle()
+        assert (typed(app, meeting), view.conflict_strip.isHidden()) == ([stays], True)
+        assert stays in editor_text(view)
+    assert "Un ici ici" in QApplication.clipboard().text()
 
 
 def test_what_the_file_does_not_take_stays_on_this_computer_until_it_does(

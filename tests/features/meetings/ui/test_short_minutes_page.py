@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pytest
@@ -174,3 +174,26 @@ def test_choosing_formal_minutes_keeps_the_text(club: MainWindow, hands: Simulat
     page = club.current_page()
     assert page.right.currentWidget() is page.minutes
     assert "Bonjour" in page.minutes.text.toPlainText()
+
+
+def test_a_colleagues_change_keeps_the_typed_notes_until_the_user_chooses(
+    club: MainWindow, hands: SimulatedUser
+) -> None:
+    service = club.context.opened.short_minutes
+    club.go_to(NewShortMinutesRoute())
+    settle(club)
+    view = get_view(club)
+    hands.type("Un", into=view.text)
+    hands.wait(600)
+    assert view.meeting_id is not None
+    for button, stays in ((view.conflict_strip.keep_mine, "Un ici"), (view.conflict_strip.take_theirs, "Autre")):
+        hands.type(" ici")
+        stored = service.page(view.meeting_id).content
+        service.save(view.meeting_id, stored, replace(stored, text="Autre\n"))
+        hands.wait(600)
+        assert "Un ici" in view.text.toPlainText()
+        assert service.page(view.meeting_id).content.text.strip() == "Autre"
+        hands.click(button)
+        settle(club)
+        assert service.page(view.meeting_id).content.text.strip() == view.text.toPlainText().strip() == stays
+        assert view.conflict_strip.isHidden()

@@ -20,7 +20,7 @@ from itertools import pairwise
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_time
-from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import join_paragraphs, split_paragraphs
+from secretariat.features.meetings.minutes.rules.paragraphs import join_paragraphs, split_paragraphs
 from secretariat.features.meetings.text import join_clauses
 
 

@@ -1,4 +1,4 @@
-"""Save the minutes' text and annexes, merging concurrent edits from other workstations."""
+"""Save the minutes' text and annexes."""
 
 from __future__ import annotations
 
@@ -11,14 +11,11 @@ from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minutes import queries
 from secretariat.features.meetings.minutes.commands import AddAnnex, RecordExternalConvocation
-from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import (
-    TextMergeResult,
-    merge_texts,
-)
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntryKind,
     MinutesPosition,
@@ -49,17 +46,17 @@ class DuplicateAnnexError(UserError):
 class MinutesTextActions(MeetingsServiceBase):
     """Edit the minutes' text and annexes. Methods raise ``UserError`` once the minutes are signed."""
 
-    def save_text(self, meeting_id: int, before: str, text: str) -> TextMergeResult:
-        """Save minutes edited from ``before``, merging concurrent changes, and return the merge result."""
+    def save_text(self, meeting_id: int, before: str | None, text: str) -> None:
+        """Save the minutes' text. Raises ``StaleRecordError`` unless the stored text is ``before``, if given."""
         with self._store.write("") as unit:
             meeting = lock_unsigned_meeting(unit, meeting_id)
             unit.label(N_("Minutes of “{title}” saved"), title=meeting.title)
             minutes = get_or_create_minutes(unit, meeting)
-            merged = merge_texts(before, text, minutes.body)
-            if merged.text != minutes.body:
-                minutes.body, minutes.saved_at = merged.text, unit.now
+            if text != minutes.body:
+                check_value_unchanged(before, minutes.body)
+                minutes.body = text
+                minutes.saved_at = unit.now
             unit.coalesce_autosave()
-            return merged
 
     def begin_minutes(self, meeting_id: int) -> None:
         """Generate a meeting's minutes from its records, keeping draft text that repeats no fact."""

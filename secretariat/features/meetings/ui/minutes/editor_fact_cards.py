@@ -13,7 +13,6 @@ from secretariat.core.rich_text import (
     parse_markdown,
 )
 from secretariat.core.text_normalization import capitalise_first
-from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry, MinutesEntryKind
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     AwaitedFact,
@@ -22,6 +21,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     MovementFactKind,
     ResolutionFact,
 )
+from secretariat.features.meetings.minutes.rules.paragraphs import split_paragraphs
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.ui.widgets.rich_text_blocks import RichLineStyle
 

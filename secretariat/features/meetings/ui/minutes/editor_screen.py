@@ -12,7 +12,6 @@ from PySide6.QtWidgets import QBoxLayout, QMainWindow, QWidget
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_long_date, format_time
 from secretariat.core.progress import Progress
-from secretariat.core.rich_text import MarkdownLine, join_run_texts, parse_markdown
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, OfficerDetailsRoute
 from secretariat.db.change_feed import Changes
@@ -23,11 +22,6 @@ from secretariat.features.meetings.minutes.rules.completeness_checks import (
     MinutesFixTarget,
     compute_minutes_checks,
 )
-from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import (
-    ParagraphConflict,
-    join_paragraphs,
-    split_paragraphs,
-)
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     apply_rewordings,
     format_fact_reference,
@@ -35,15 +29,17 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     parse_fact_reference,
     replace_fact_paragraph,
     restore_fact_references,
-    strip_fact_references,
     sync_fact_references,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts
+from secretariat.features.meetings.minutes.rules.paragraphs import (
+    split_paragraphs,
+)
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MinutesRow
 from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
 from secretariat.features.meetings.text import format_of_meeting
-from secretariat.features.meetings.ui.minutes.autosave_and_merge import MinutesAutosaver
+from secretariat.features.meetings.ui.minutes.autosave import MinutesAutosaver
 from secretariat.features.meetings.ui.minutes.fact_actions import MinutesFactActions
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.follow_up_panel import FinishedMinutesPanel
@@ -55,6 +51,7 @@ from secretariat.features.meetings.ui.minutes.outline_and_checklist import (
 )
 from secretariat.features.meetings.ui.minutes.qt_document import CursorPosition
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
+from secretariat.features.meetings.ui.shared.conflict_strip import TextConflictStrip
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -77,7 +74,6 @@ from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_cen
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 _OUTLINE_WIDTH, _SIDE_WIDTH, _WIDE = 220, 304, 1270
-_MAX_QUOTE_LENGTH = 90  # characters
 
 
 def is_minutes_only_change(changes: Changes) -> bool:
@@ -102,7 +98,6 @@ class MinutesView(Panel):
         self.autosaver: MinutesAutosaver | None = None
         self._page: MinutesEditorData | None = None
         self._row: MinutesRow | None = None
-        self._conflicts: list[ParagraphConflict] = []
         self._open_panel: QWidget | None = None  # the side panel shown when the view is too narrow for both
         self.text = MinutesTextEdit()
         self.actions_ = MinutesFactActions(context, self.text, self.save_now)
@@ -124,15 +119,8 @@ class MinutesView(Panel):
         self.detached_strip = ResultStrip("info", "")
         self.follow_button = button(_("Update from the meeting"), compact=True, on=self.begin_writing)
         self.detached_strip.add_action(self.follow_button)
-        self.conflict_strip = ResultStrip("warn", "")
-        self.keep_mine = button(_("Keep mine"), compact=True, on=lambda: self._resolve_conflict(is_mine=True))
-        self.take_theirs = button(_("Keep theirs"), compact=True, on=lambda: self._resolve_conflict(is_mine=False))
-        for widget in (
-            self.keep_mine,
-            self.take_theirs,
-            icon_button("x", _("Keep both"), on=self._resolve_conflict, compact=True),
-        ):
-            self.conflict_strip.add_action(widget)
+        self.conflict_strip = TextConflictStrip(context, self.text)
+        self.conflict_strip.resolved.connect(self._resolve_conflict)
         self._middle = make_stack(self.text, make_centred_panel(empty, "window"))
         self._left = wrap_layout(row((self.outline, 1), divider_line(vertical=True), spacing=0))
         self._side = wrap_layout(row(divider_line(vertical=True), (self.missing, 1), (self.signed, 1), spacing=0))
@@ -160,13 +148,11 @@ class MinutesView(Panel):
             if self.autosaver is not None:
                 self.autosaver.save_with_draft()
                 self.autosaver.changed.disconnect(self._refresh)
-                self.autosaver.conflict_detected.disconnect(self._on_conflict)
-            self._page, self._row, self._conflicts, self._open_panel = None, None, [], None
+            self._page = self._row = self._open_panel = None
             self.text.reset()
             self.guide.reset()
             self.autosaver = MinutesAutosaver(self._context, detail.id, self.text.body, self)
             self.autosaver.changed.connect(self._refresh)
-            self.autosaver.conflict_detected.connect(self._on_conflict)
             self._text_query.set_query(lambda app: app.meetings.minutes(detail.id), self._on_minutes_loaded)
             self._facts_query.set_query(lambda app: app.minutes.page(detail.id), self._show_facts)
         self._lay_out()
@@ -220,7 +206,7 @@ class MinutesView(Panel):
         if before is not None and (before.chaired_by, before.secretary) != (minutes.chaired_by, minutes.secretary):
             self._facts_query.refresh()
         assert self.autosaver is not None
-        self.autosaver.merge_saved_text(minutes.body)
+        self.autosaver.receive(minutes.body)
 
     def _show_facts(self, page: MinutesEditorData) -> None:
         self._page = page
@@ -261,7 +247,9 @@ class MinutesView(Panel):
             () if is_empty else self.actions_.show_page(page, is_linked_to_facts=has_fact_links)
         )
         self.guide.show_page(page, body, is_checked=not (is_signed or is_empty))
-        self._show_conflict()
+        has_conflict = autosaver.has_conflict and not is_locked
+        self.conflict_strip.show_conflict(has_conflict)
+        self.top.setEnabled(not has_conflict)  # It would sign or print a text that is not the one shown.
         self._update_save_status()
         self._lay_out()
 
@@ -316,37 +304,10 @@ class MinutesView(Panel):
 
     # Conflicts between workstations
 
-    def _on_conflict(self, conflict: ParagraphConflict) -> None:
-        self._conflicts.append(conflict)
-
-    def _show_conflict(self) -> None:
-        """Ask about the first conflicting paragraph whose colleague's version is still in the text."""
-        parts = split_paragraphs(self.text.body()) if self._conflicts and not self.text.isReadOnly() else []
-        self._conflicts = [conflict for conflict in self._conflicts if conflict.theirs in parts[:-1]]
-        if not self._conflicts:
-            self.conflict_strip.set_result("warn", "")
-            return
-        text = " ".join(
-            join_run_texts(part.runs)
-            for part in parse_markdown(strip_fact_references(self._conflicts[0].theirs))
-            if isinstance(part, MarkdownLine)
-        )
-        quoted = text if len(text) <= _MAX_QUOTE_LENGTH else f"{text[:_MAX_QUOTE_LENGTH].rstrip()}…"
-        self.conflict_strip.set_result(
-            "warn",
-            _("Someone else changed the same paragraph."),
-            _("Their version, placed above yours: “{text}”", text=quoted),
-        )
-
-    def _resolve_conflict(self, *, is_mine: bool | None = None) -> None:
-        if self._conflicts and self.autosaver is not None:
-            conflict, parts = self._conflicts.pop(0), split_paragraphs(self.text.body())
-            if is_mine is not None and conflict.theirs in parts[:-1]:
-                index = parts.index(conflict.theirs) + (not is_mine)
-                parts[index] = parts[index] if parse_fact_reference(parts[index]) else ""
-                self.autosaver.replace(join_paragraphs(parts))
-        self._show_conflict()
-        self.text.setFocus()
+    def _resolve_conflict(self, keeps_mine: bool) -> None:
+        assert self.autosaver is not None
+        self.autosaver.resolve_conflict(keeps_mine)
+        self._text_query.refresh()
 
     # Layout
 

@@ -16,7 +16,6 @@ from secretariat.core.rich_text import (
     format_markdown,
     parse_markdown,
 )
-from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import join_paragraphs, split_paragraphs
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     apply_rewordings,
@@ -24,6 +23,7 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     format_rewording,
     parse_fact_reference,
 )
+from secretariat.features.meetings.minutes.rules.paragraphs import join_paragraphs, split_paragraphs
 from secretariat.features.meetings.ui.minutes.background_painting import (
     LEFT_MARGIN,
     RIGHT_MARGIN,

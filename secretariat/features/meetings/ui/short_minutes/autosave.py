@@ -1,4 +1,4 @@
-"""Save short minutes at each typing pause, and merge the edits of other workstations."""
+"""Save short minutes at each typing pause."""
 
 from __future__ import annotations
 
@@ -9,12 +9,11 @@ from typing import Any
 
 from PySide6.QtCore import QObject, Signal
 
-from secretariat.core.errors import UserError
+from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _
-from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import merge_texts
-from secretariat.features.meetings.short_minutes.rows import SavedShortMinutes, ShortMinutes, ShortMinutesPage
-from secretariat.features.meetings.short_minutes.rules import merge_short_minutes
-from secretariat.features.meetings.ui.minutes.autosave_and_merge import PAUSE_MS
+from secretariat.features.meetings.short_minutes.rows import ShortMinutes, ShortMinutesPage
+from secretariat.features.meetings.short_minutes.rules import find_edits
+from secretariat.features.meetings.ui.minutes.autosave import PAUSE_MS
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
@@ -26,6 +25,7 @@ class ShortMinutesAutosaver(QObject):
     """Hold the stored ``page`` of one meeting and its edited ``content``, and save the difference.
 
     Text that cannot be saved is kept as a local draft. ``problem`` is a warning to show, or empty.
+    ``has_conflict`` is true while a colleague's change prevents saving.
     """
 
     changed = Signal()
@@ -35,6 +35,8 @@ class ShortMinutesAutosaver(QObject):
         self._context, self._service = context, context.opened.short_minutes
         self.page, self.content = page, page.content
         self.is_correcting, self.problem = False, ""
+        self.has_conflict = False
+        self._base = page.content  # the stored values from which ``content`` was edited
         self._job: Job | None = None
         self._request_id = 0
         self._when_saved: Callable[[int], object] | None = None
@@ -57,9 +59,30 @@ class ShortMinutesAutosaver(QObject):
             self.changed.emit()
 
     def receive(self, page: ShortMinutesPage) -> None:
-        """Merge what was read from the database. It is ignored during a save, whose result is newer."""
-        if self._job is None:
-            self._merge(self.page.content, page)
+        """Take what was read, except for edited fields. It is ignored during a save, whose result is newer."""
+        if self._job is not None:
+            return
+        self.content = replace(page.content, **find_edits(self._base, self.content))
+        unsaved = find_edits(page.content, self.content) if page.is_started else {}
+        self._base = replace(page.content, **{name: getattr(self._base, name) for name in unsaved})
+        self.page = page
+        self.changed.emit()
+
+    def resolve_conflict(self, keeps_mine: bool) -> None:
+        """Read the colleague's version, then overwrite it or give up the unsaved edits."""
+        meeting_id = self.page.meeting_id
+        assert meeting_id is not None
+
+        def resolve(page: ShortMinutesPage) -> None:
+            self.receive(page)
+            self._base = self.page.content
+            self.has_conflict = False
+            if not keeps_mine:
+                self.forget_edits()
+            self.changed.emit()
+            self.save_now()
+
+        act(self._context, lambda _progress: self._service.page(meeting_id), on_done=resolve, owner=self)
 
     def save_then(self, call: Callable[[int], object]) -> None:
         """Save even what was only proposed, then call a function with the meeting's id."""
@@ -79,11 +102,12 @@ class ShortMinutesAutosaver(QObject):
                 call(page.meeting_id)
             return
         request_id = self._request_id = self._request_id + 1
+        before = self._base
 
-        def work(_progress: object) -> SavedShortMinutes | None:
+        def work(_progress: object) -> ShortMinutesPage | None:
             if request_id != self._request_id:  # « Try again » on an older request would restore an older text
                 return None
-            return self._service.save(page.meeting_id, page.content, sent, is_correction=is_correction)
+            return self._service.save(page.meeting_id, before, sent, is_correction=is_correction)
 
         self._job = act(
             self._context, work, on_done=partial(self._on_saved, sent), on_refused=self._on_refused, owner=self
@@ -97,48 +121,52 @@ class ShortMinutesAutosaver(QObject):
 
     def forget_edits(self) -> None:
         self._timer.stop()
-        self.content, self.is_correcting, self.problem = self.page.content, False, ""
+        self.content = self._base = self.page.content
+        self.is_correcting = False
+        self.problem = ""
+        self.has_conflict = False
         self._context.drafts.discard(self._draft_name)
 
     def _store_draft(self) -> None:
         if self.content.text != self.page.content.text:
-            draft = {"text": self.content.text, ORIGINAL_VALUES_KEY: {"text": self.page.content.text}}
+            draft = {"text": self.content.text, ORIGINAL_VALUES_KEY: {"text": self._base.text}}
             self._context.drafts.save(self._draft_name, draft)
 
     def _restore_draft(self) -> None:
         if (draft := self._context.drafts.get(self._draft_name)) is None:
             return
-        text = merge_texts(draft[ORIGINAL_VALUES_KEY]["text"], draft["text"], self.content.text).text
+        text = draft["text"]
         # A new meeting may have been saved after all while the program was closing.
         if text == self.content.text or (self.page.meeting_id is None and text == self.page.previous_text):
             self._context.drafts.discard(self._draft_name)
         else:
+            self._base = replace(self._base, text=draft[ORIGINAL_VALUES_KEY]["text"])
             self.edit(text=text)
 
-    def _merge(self, base: ShortMinutes, page: ShortMinutesPage, *, has_conflict: bool = False) -> None:
-        self.content, is_conflict = merge_short_minutes(base, self.content, page.content)
-        self.page = page
-        if has_conflict or is_conflict:
-            self.problem = _(
-                "These notes were also edited on another computer. Check them: a passage may appear twice."
-            )
-        self.changed.emit()
-
-    def _on_saved(self, sent: ShortMinutes, saved: SavedShortMinutes | None) -> None:
+    def _on_saved(self, sent: ShortMinutes, saved: ShortMinutesPage | None) -> None:
         if saved is None:
             return
-        self._job, self.problem = None, ""
+        self._job = None
+        self.problem = ""
+        self.has_conflict = False
         self._context.drafts.discard(self._draft_name)
-        self._merge(sent, saved.page, has_conflict=saved.has_conflict)
+        self.content = replace(saved.content, **find_edits(sent, self.content))
+        self._base = saved.content
+        self.page = saved
+        self.changed.emit()
         if self._when_saved or not self._timer.isActive():
             self.save_now()
 
     def _on_refused(self, error: UserError) -> None:
-        self.problem = str(error)
+        if isinstance(error, StaleRecordError):
+            self.has_conflict = True
+        else:
+            self.problem = str(error)
 
     def _on_job_ended(self) -> None:
         if self._job is not None and self._job is self.sender():  # the job ended without a result
             self._job, self._when_saved = None, None
-            self.problem = self.problem or _("These notes could not be saved. Your text is kept on this computer.")
+            if not (self.problem or self.has_conflict):
+                self.problem = _("These notes could not be saved. Your text is kept on this computer.")
             self._store_draft()
             self.changed.emit()

@@ -26,6 +26,7 @@ from secretariat.features.meetings.short_minutes.documents import format_documen
 from secretariat.features.meetings.short_minutes.rows import MinutesBody, ShortMinutesPage
 from secretariat.features.meetings.short_minutes.rules import DECISION_MARK, TODO_MARK, TodoLine, read_todos
 from secretariat.features.meetings.ui.office_election_dialog import open_office_election_dialog
+from secretariat.features.meetings.ui.shared.conflict_strip import TextConflictStrip
 from secretariat.features.meetings.ui.short_minutes.autosave import ShortMinutesAutosaver
 from secretariat.features.meetings.ui.short_minutes.text_edit import ShortMinutesEdit
 from secretariat.features.meetings.ui.short_minutes.tick_lists import AttendanceTicks, FollowedTaskTicks
@@ -96,6 +97,8 @@ class ShortMinutesView(Page):
         self.quorum, self.todos = label("", "small", wrap=True), label("", "small", wrap=True)
         self.text = with_accessible_name(ShortMinutesEdit(), _("Meeting notes"))
         self.text.setPlaceholderText(_("Type “1. Concert” to start a topic, or paste your notes."))
+        self.conflict_strip = TextConflictStrip(self.context, self.text)
+        self.conflict_strip.resolved.connect(self._resolve_conflict)
         self.topic = button(pgettext("notes", "Topic"), icon="plus", compact=True, on=self.text.add_topic)
         self.decision, self.todo = (
             button(f"{mark} {name}", compact=True, on=lambda mark=mark: self.text.add_marked_line(mark))
@@ -121,6 +124,7 @@ class ShortMinutesView(Page):
         self._tools = wrap_layout(row(self.topic, self.decision, self.todo, (RichTextToolbar(self.text), 1), spacing=4))
         sheet = Panel("surface", margins=(16, 12, 16, 8), spacing=8)
         sheet.add(row(self.body, self.day, self.hour, (self.place, 1), self.more), self.warning, self.question)
+        sheet.add(self.conflict_strip)
         sheet.add(self.people, self.quorum, divider_line(), self.followed, self._tools, (self.text, 1), self.todos)
         foot = Panel("surface", margins=(16, 8, 16, 8))
         foot.add(row(self.send, self.pdf, self.word, (self.status, 1), self.correct, self.finish))
@@ -198,6 +202,7 @@ class ShortMinutesView(Page):
         question = format_members_question(self._get_committee_kind())
         self.question.set_result("info", "" if has_members or page.versions else question)
         self.warning.set_result("warn", self._field_error or saver.problem)
+        self.conflict_strip.show_conflict(saver.has_conflict)
         todos = [] if is_locked else read_todos(content)
         for widget, text in (
             (self.quorum, " ".join((page.quorum, *page.elections)).strip()),
@@ -247,6 +252,10 @@ class ShortMinutesView(Page):
         if self.saver is not None:
             self._shown |= values
             self.saver.edit(**values)
+
+    def _resolve_conflict(self, keeps_mine: bool) -> None:
+        assert self.saver is not None
+        self.saver.resolve_conflict(keeps_mine)
 
     def _read_day_and_hour(self) -> bool:
         """Take the typed date and hour, or show what is wrong with them and return False."""

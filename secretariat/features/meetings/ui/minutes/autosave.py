@@ -1,4 +1,4 @@
-"""Save minutes at each typing pause, and merge the edits of other workstations paragraph by paragraph."""
+"""Save minutes at each typing pause."""
 
 from __future__ import annotations
 
@@ -7,8 +7,7 @@ from functools import partial
 
 from PySide6.QtCore import QObject, Signal
 
-from secretariat.core.errors import UserError
-from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import TextMergeResult, merge_texts
+from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
@@ -22,11 +21,10 @@ class MinutesAutosaver(QObject):
     """Synchronize the minutes of one meeting between the editor and the database.
 
     Text that cannot be saved is stored as a local draft. ``changed`` fires when ``text`` differs from the editor's or
-    was saved; ``conflict_detected`` emits a paragraph that both sides changed.
+    was saved. ``has_conflict`` is true while a colleague's change prevents saving.
     """
 
     changed = Signal()
-    conflict_detected = Signal(object)
 
     def __init__(
         self, context: UiContext, meeting_id: int, get_editor_text: Callable[[], str], parent: QObject
@@ -36,6 +34,8 @@ class MinutesAutosaver(QObject):
         self._get_editor_text = get_editor_text
         self._draft_name = f"minutes:{meeting_id}"
         self.saved_text: str | None = None  # the last text read from the database
+        self._base: str | None = None  # the stored text that is being edited; None overwrites any
+        self.has_conflict = False
         self._text = self._displayed_text = ""
         self._is_edited = self.needs_save = self.has_failed = False
         self._job: Job | None = None
@@ -71,36 +71,37 @@ class MinutesAutosaver(QObject):
         self.changed.emit()
         self.save_now()
 
-    def merge_saved_text(self, saved_text: str) -> None:
-        """Merge the text read from the database with local edits or, on the first call, with a stored draft.
-
-        The text is ignored during a save, whose result brings the merged text.
-        """
-        if self.saved_text is None:
-            self.saved_text = self._text = saved_text
-            if (draft := self._context.drafts.get(self._draft_name)) is not None:
-                self._apply_merge(
-                    merge_texts(
-                        draft.get(ORIGINAL_VALUES_KEY, {}).get("body", saved_text), draft.get("body", ""), saved_text
-                    )
-                )
-                self.needs_save = True
-                self._save_timer.start()
-        elif self._job is None and saved_text != self.saved_text:
-            local_text = self.text
-            self._apply_merge(
-                merge_texts(self.saved_text, local_text, saved_text)
-                if self.needs_save
-                else TextMergeResult(text=saved_text)
-            )
-            self.saved_text = saved_text
+    def receive(self, saved_text: str) -> None:
+        """Take the text read from the database, unless there are unsaved edits. The first call restores a draft."""
+        draft = self._context.drafts.get(self._draft_name) if self.saved_text is None else None
+        self.saved_text = saved_text
+        typed = self.text  # also updates ``needs_save``
+        if draft is not None:
+            self._base = draft.get(ORIGINAL_VALUES_KEY, {}).get("body", saved_text)
+            self._text = draft.get("body", "")
+            self.needs_save = True
+            self._save_timer.start()
+        elif typed == saved_text or not self.is_busy:
+            self._base = self._text = saved_text
         self.changed.emit()
+
+    def resolve_conflict(self, keeps_mine: bool) -> None:
+        """Overwrite the colleague's text, or give up the unsaved edits."""
+        self.has_conflict = False
+        if keeps_mine:
+            self._base = None
+            self.save_now()
+        else:
+            self._is_edited = self.needs_save = self.has_failed = False
+            self._context.drafts.discard(self._draft_name)
+            self.receive(self.saved_text or "")
 
     def save_now(self) -> None:
         """Start saving the unsaved edits in the background, unless a save is already running."""
         self._save_timer.stop()
-        sent, before = self.text, self.saved_text
-        if before is None or self._job is not None:
+        sent = self.text
+        before = self._base
+        if self.saved_text is None or self._job is not None:
             return
         if not self.needs_save:
             self.changed.emit()
@@ -108,9 +109,11 @@ class MinutesAutosaver(QObject):
         self.needs_save, self._last_request_id = False, self._last_request_id + 1
         request_id, writing = self._last_request_id, self._app.minutes
 
-        def work(_progress: object) -> TextMergeResult | None:
-            # Skip outdated requests: « Try again » on one would restore an older text.
-            return writing.save_text(self._meeting_id, before, sent) if request_id == self._last_request_id else None
+        def work(_progress: object) -> bool:
+            if request_id != self._last_request_id:  # « Try again » on an older request would restore an older text
+                return False
+            writing.save_text(self._meeting_id, before, sent)
+            return True
 
         self._job = act(
             self._context, work, on_done=partial(self._on_saved, sent), on_refused=self._on_error, owner=self
@@ -125,20 +128,15 @@ class MinutesAutosaver(QObject):
     def _store_draft(self) -> None:
         text = self.text
         if self.saved_text is not None and self.is_busy:
-            self._context.drafts.save(self._draft_name, {"body": text, ORIGINAL_VALUES_KEY: {"body": self.saved_text}})
+            self._context.drafts.save(self._draft_name, {"body": text, ORIGINAL_VALUES_KEY: {"body": self._base}})
 
-    def _apply_merge(self, merged: TextMergeResult) -> None:
-        self._text = merged.text
-        for conflict in merged.conflicts:
-            self.conflict_detected.emit(conflict)
-
-    def _on_saved(self, sent: str, saved: TextMergeResult | None) -> None:
-        if saved is None:
+    def _on_saved(self, sent: str, is_saved: bool) -> None:
+        if not is_saved:
             return
         self._job, self.has_failed = None, False
-        merged = merge_texts(sent, self.text, saved.text)
-        self.saved_text, self.needs_save = saved.text, merged.text != saved.text
-        self._apply_merge(TextMergeResult(text=merged.text, conflicts=(*saved.conflicts, *merged.conflicts)))
+        self.has_conflict = False
+        self.saved_text = self._base = sent
+        self.needs_save = self.text != sent
         if not self.needs_save:
             self._context.drafts.discard(self._draft_name)
         elif self._context.drafts.get(self._draft_name) is not None:
@@ -148,7 +146,10 @@ class MinutesAutosaver(QObject):
             self.save_now()
 
     def _on_error(self, error: UserError) -> None:
-        self._context.notify(str(error), kind="warning")
+        if isinstance(error, StaleRecordError):
+            self.has_conflict = True
+        else:
+            self._context.notify(str(error), kind="warning")
 
     def _on_job_ended(self) -> None:
         if self._job is not None and self._job is self.sender():  # the job ended without a result
