@@ -10,7 +10,7 @@ from secretariat.application import Application
 from secretariat.core.errors import StaleRecordError, ValidationError
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.meetings.decisions.commands import SaveDecision
-from secretariat.features.members.commands import AddMember
+from secretariat.features.members.models import Party
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.tasks.commands import SaveTask
 from tests.helpers.services.decisions import board
@@ -94,9 +94,9 @@ def test_a_decision_says_something() -> None:
 
 
 def test_erasing_the_person_in_charge_erases_their_name_from_the_task(app: Application) -> None:
-    person_id = app.members.add_member(
-        AddMember(kind=PartyKind.PERSON, first_name="Léa", last_name="Vasseneix", joined_on=date(2020, 1, 1))
-    )
+    with app.store.write("") as unit:
+        person = Party(kind=PartyKind.PERSON, name="Léa Vasseneix", first_name="Léa", last_name="Vasseneix")
+        person_id = unit.add(person).id
     decide(app, board(app, date(2027, 5, 11)), "Charte", person_id=person_id)
     assert [task.assignee for task in app.notes.tasks()] == ["Léa Vasseneix"]
     app.privacy.anonymise([person_id])

@@ -226,10 +226,9 @@ def _move_decision_states_to_tasks() -> None:
     task = sa.Table(
         "task", sa.MetaData(), sa.Column("done_at", UtcDateTime), autoload_with=connection, resolve_fks=False
     )
-    for meeting_id, links in connection.execute(
-        sa.text("SELECT meeting_id, links FROM minutes").columns(links=sa.JSON)
-    ).all():
-        if links:
+    minutes = connection.execute(sa.text("SELECT meeting_id, links FROM minutes WHERE links IS NOT NULL"))
+    for meeting_id, stored in minutes.all():
+        if links := json.loads(stored):
             connection.execute(task.update().where(task.c.id.in_(links["tasks"])).values(meeting_id=meeting_id))
     _add_decision_tasks(connection, task)
     with op.batch_alter_table("decision", table_kwargs={"sqlite_autoincrement": True}) as batch:

@@ -21,8 +21,7 @@ from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.queries import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
 from secretariat.features.meetings import queries as meeting_queries
-from secretariat.features.meetings.decisions.queries import load_earlier_open_decisions, load_earlier_tasks
-from secretariat.features.meetings.decisions.service import format_decision_line
+from secretariat.features.meetings.decisions.queries import load_earlier_tasks
 from secretariat.features.meetings.decisions.text import format_task_line
 from secretariat.features.meetings.minute_book.queries.minutes_approval import find_approving_meeting
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingMinutes
