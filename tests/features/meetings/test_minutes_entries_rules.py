@@ -70,7 +70,7 @@ def test_items_stand_as_they_were_dealt_with_and_one_taken_up_again_says_so() ->
     entries = build_minutes_entries(
         meeting(items=(item(1, 20), item(2), item(3, 10, 30, notes=(note,)), item(4)), pauses=(pause,))
     )
-    assert [entry.key for entry in entries][4:-1] == [
+    assert [entry.key for entry in entries][5:-1] == [
         "item 3",
         "note 1",
         "vote 10",

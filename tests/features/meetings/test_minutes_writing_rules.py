@@ -377,6 +377,7 @@ def test_minutes_state_each_fact_once_in_plain_french() -> None:
         " Ateliers, 63000 Clairvent, se sont réunis en assemblée générale ordinaire. Lieu : Amphi Cassin, Clairvent.",
         "La séance est présidée par Mme Hélène Fournier. M. Karim Khelifi assure le secrétariat de séance.",
         "Convocation de la présidente envoyée le 1er juin 2027 par e-mail et par courrier.",
+        "Ordre du jour : Comptes 2026.",
         "À l’ouverture, on compte 2 membres présents et un représenté.",
         "Mme Hélène Fournier détient le pouvoir de M. Karim Khelifi.",
         "Le quorum est atteint : 52 présents ou représentés sur 178, pour 45 requis.",
@@ -402,7 +403,7 @@ def test_a_shared_rule_is_stated_once_and_an_unknown_way_of_voting_never() -> No
     assert [text.count(words) for words in ("Majorité requise", "Vote à bulletin secret.", "Comptes 2026")] == [
         1,
         2,
-        1,
+        2,  # in the agenda and as a heading
     ]
     assert "sont votées" not in text
     assert ("## 2." in text, "Également à l’ordre du jour : 2. Divers." in text) == (False, True)

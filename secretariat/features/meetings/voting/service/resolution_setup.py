@@ -380,7 +380,8 @@ def _write_text(unit: WriteUnit, meeting: Meeting, resolution: Resolution, text:
     has_item_text = False
     if resolution.agenda_item_id is not None and resolution.election_id is None:
         item = unit.get(MeetingAgendaItem, resolution.agenda_item_id)
-        if item.ballot is not Ballot.NONE and find_item_resolution(unit, item.id) in (None, resolution):
+        announces_text = item.ballot is not Ballot.NONE and item.subject is not AgendaSubject.ELECTION
+        if announces_text and find_item_resolution(unit, item.id) in (None, resolution):
             if is_new and not text:
                 text = item.details
             if meeting.state is not MeetingState.OPEN:
