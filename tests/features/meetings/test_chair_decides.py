@@ -11,7 +11,7 @@ from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.errors import ValidationError
+from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.questions import answering
 from secretariat.features.association.models import StatuteParameter
 from secretariat.features.association.rules import MeetingKind
@@ -24,11 +24,16 @@ from secretariat.features.meetings.live_meeting.commands import (
     OpenLiveMeeting,
 )
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
+from secretariat.features.meetings.minutes.commands import CorrectVote
 from secretariat.features.meetings.models import Attendance, Meeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.proxies.rules import ProxyStatus
 from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.voting.rules.enums import VoteChannel
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.pdf.pdf_samples import texts
@@ -225,6 +230,32 @@ def test_a_missed_quorum_is_asked_about_and_typed_proxies_carry_over(app: Applic
     assembly.clock.instant += timedelta(days=40)
     assembly.tick("Abeille")
     assert "Au total, 2 membres sont présents ou représentés" in assembly.read()
+
+
+def test_a_mistaken_arrival_is_deleted_until_a_vote_counts_it(app: Application, assembly: Assembly) -> None:
+    resolution = add_resolution(app, assembly.id)
+    assembly.arrive("Doyenne", "Abeille", "Tramontane", "Perdue")
+    assembly.open()
+    app.live_meeting.remove_arrival(assembly.id, assembly.members["Doyenne"])
+    assembly.adopt(resolution, 3)
+    with pytest.raises(UserError, match="déjà compté"):
+        app.live_meeting.remove_arrival(assembly.id, assembly.members["Perdue"])
+    assert "3 membres présents" in assembly.close_and_read()
+
+
+def test_a_proxy_typed_after_a_vote_counts_for_its_quorum(app: Application, assembly: Assembly) -> None:
+    assembly.set_rules(proxies_days=2)
+    resolution = add_resolution(app, assembly.id)
+    assembly.tick("Abeille")
+    assembly.tick("Tramontane")
+    counts = (GroupTally(counted_as=VoteChannel.ROOM, college="", tally=VoteTally(for_count=2)),)
+    app.minutes.correct_vote(
+        CorrectVote(meeting_id=assembly.id, resolution_id=resolution, at=EVENING, counts=counts, stated=StatedResult())
+    )
+    assembly.tick("Perdue", AttendanceStatus.REPRESENTED, "Abeille")
+    assert "sans quorum" not in assembly.read()
+    app.undo()
+    assert "sans quorum" in assembly.read()
 
 
 def test_a_secretary_counted_absent_is_flagged(app: Application, assembly: Assembly) -> None:

@@ -55,6 +55,7 @@ from secretariat.features.meetings.service.base_and_state_checks import (
 )
 from secretariat.features.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations
 from secretariat.features.meetings.service.roll_and_attendance import RollActions, ask_whether_video_counts
+from secretariat.features.meetings.text import format_quorum_count
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY
 
 
@@ -164,22 +165,17 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
                 if quorum.video_counts is not None:
                     meeting.counts_video = ask_whether_video_counts()
                     quorum = load_meeting_quorum(unit.session, meeting, self._load_roll(unit, meeting), today)
+            if meeting.state is MeetingState.QUORUM_FAILED:
+                # Ticks added since may have made the quorum.
+                second_id = unit.session.scalar(select(Meeting.id).where(Meeting.first_meeting_id == meeting_id))
+                if quorum.is_reached and second_id is None and _ask_whether_held(quorum):
+                    meeting.state = MeetingState.CLOSED
+                return False
             is_missed = bool(quorum.room or quorum.remote) and not quorum.is_reached
             is_undecided = meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED)
             if not (is_missed and is_undecided) or self._load_detail(unit, meeting_id).has_results:
                 return False
-            question = ActionQuestion(
-                title=_("Was the meeting adjourned?"),
-                text=_(
-                    "The quorum is not reached: {counted} of {base} ({needed} required).",
-                    counted=quorum.counted,
-                    base=quorum.base,
-                    needed=quorum.threshold,
-                ),
-                proposed=_("It was adjourned"),
-                alternative=_("It went ahead"),
-            )
-            meeting.went_ahead = chooses_alternative(question)
+            meeting.went_ahead = _ask_whether_held(quorum)
             if not meeting.went_ahead:
                 unit.label(_ENDING_LABELS[MeetingState.QUORUM_FAILED], title=meeting.title)
                 mark_meeting_ended(unit, meeting, MeetingState.QUORUM_FAILED, today)
@@ -305,6 +301,17 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
                     N_("“{title}” is still in progress. Click “Resume the meeting” to close it."), title=meeting.title
                 )
             mark_meeting_ended(unit, meeting, state, self._today(unit))
+
+
+def _ask_whether_held(quorum: QuorumCount) -> bool:
+    return chooses_alternative(
+        ActionQuestion(
+            title=_("Was the meeting adjourned?"),
+            text=format_quorum_count(quorum),
+            proposed=_("It was adjourned"),
+            alternative=_("It went ahead"),
+        )
+    )
 
 
 def ensure_committee_id(unit: WriteUnit, kind: MeetingKind) -> int:

@@ -17,6 +17,7 @@ from secretariat.features.association.rules import (
     Statutes,
     compute_quorum_threshold,
 )
+from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules import (
     ConvocationDeadline,
@@ -464,3 +465,15 @@ def format_voting_age_rule(statutes: Statutes) -> str:
     if statutes.guardian_votes:
         return _("Before the age of {age}, the legal guardian votes for the child.", age=statutes.voting_age)
     return _("Members vote from the age of {age}.", age=statutes.voting_age)
+
+
+def format_quorum_count(quorum: QuorumCount) -> str:
+    """State whether the quorum is reached; empty without a rule or without attendees."""
+    if quorum.threshold is None or not (quorum.room or quorum.remote):
+        return ""
+    if quorum.is_in_doubt:
+        return _("The quorum is reached only with the members on video")
+    values = {"counted": quorum.counted, "base": quorum.base, "needed": quorum.threshold}
+    if quorum.is_reached:
+        return _("The quorum is reached: {counted} of {base} ({needed} required).", **values)
+    return _("The quorum is not reached: {counted} of {base} ({needed} required).", **values)

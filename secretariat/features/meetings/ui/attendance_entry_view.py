@@ -25,6 +25,7 @@ from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.proxies.rules import VOID_STATUSES, WAIVABLE_DEFECTS
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
 from secretariat.features.meetings.rules import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
+from secretariat.features.meetings.text import format_quorum_count
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.ui.accidental_shortcut_guard import TypedNameDetector, make_undo_checkpoint
 from secretariat.ui.actions import act
@@ -137,17 +138,6 @@ def _build_columns() -> tuple[TableColumn, ...]:
     )
 
 
-def _format_quorum(quorum: QuorumCount) -> str:
-    if quorum.threshold is None or not (quorum.room or quorum.remote):
-        return ""
-    if quorum.is_in_doubt:
-        return _("The quorum is reached only with the members on video")
-    values = {"counted": quorum.counted, "base": quorum.base, "needed": quorum.threshold}
-    if quorum.is_reached:
-        return _("The quorum is reached: {counted} of {base} ({needed} required).", **values)
-    return _("The quorum is not reached: {counted} of {base} ({needed} required).", **values)
-
-
 def _label_holders(rows: Sequence[MeetingAttendanceRow]) -> dict[str, int]:
     """Return the ids of the possible holders by name, with the member number of namesakes."""
     counts = Counter(attendee.name for attendee in rows if attendee.party_id is not None)
@@ -238,6 +228,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self.adjourned_strip,
             self.no_vote_strip,
             (card, 1),
+            self.quorum_label,
             self.proxy_strip,
             marks,
             guest,
@@ -484,7 +475,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         votes = sum(line.row.votes for line in lines if _is_attending(line))
         votes_text = ngettext("{count} vote", "{count} votes", votes)
         self.header.subtitle.setText(f"{detail.title} · {votes_text}")
-        self.quorum_label.setText(_format_quorum(quorum) if detail.held_on <= detail.today else "")
+        self.quorum_label.setText(format_quorum_count(quorum) if detail.held_on <= detail.today else "")
 
     def _filter(self, key: str) -> None:
         tests = {

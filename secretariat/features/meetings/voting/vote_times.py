@@ -93,6 +93,9 @@ def _check_proceedings_change(session: Session, change: RowChange, values: Mappi
     else:
         query = select(columns.meeting_id).where(columns.id == change.first_id)
     meeting_id = values.get("meeting_id") or session.scalar(query)
+    opening = select(LiveMeeting.opened_at).where(LiveMeeting.meeting_id == meeting_id)
+    if change.table in (Proxy.__tablename__, ProxyAssignment.__tablename__) and session.scalar(opening) is None:
+        return  # Typed up afterwards, proxies and votes come in any order.
     decided_at = None if meeting_id is None else load_voting_progress(session, int(meeting_id)).decided_at
     timestamps = [
         from_journal_value(column, value)

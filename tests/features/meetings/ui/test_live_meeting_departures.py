@@ -159,3 +159,13 @@ def test_hands_of_who_left_before_the_count_are_too_many(held: Held) -> None:  #
     room.vote(17)
     with pytest.raises(TooManyVotesError):
         voting.proclaim(room.resolution)
+
+
+def test_a_mistaken_arrival_leaves_no_trace(held: Held) -> None:  # noqa: F811
+    open_sitting(held, 12)
+    panel = held.page.presence.check_in
+    panel.begin_departure()
+    panel.mistake.click()
+    panel.leaver.picked.emit(list(held.people.values())[5], False)
+    held.settle()
+    assert len(held.app.live_meeting.detail(held.meeting).movements) == 11

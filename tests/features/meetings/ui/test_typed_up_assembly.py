@@ -16,7 +16,9 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.routes import NewMeetingRoute
+from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.labels_and_status_pills import build_meeting_steps, format_short_title
+from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.finishing import FinishDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
@@ -26,6 +28,7 @@ from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.minutes_editor_steps import editor_text, name_officers, scroll_to_text, submit_fact_dialog
 from tests.helpers.ui.signing_steps import dialog
 from tests.helpers.ui.windows import settle
@@ -236,3 +239,25 @@ def test_without_an_agenda_facts_are_added_under_the_typed_headings(club: MainWi
     assert "de l’assemblée générale constitutive" in text
     assert not re.search(r"Autres votes|Majorité requise|ordinaire", text)
     assert format_short_title(meeting) == "Assemblée générale constitutive"
+
+
+def test_a_void_proxy_is_flagged_and_an_adjournment_offers_the_second_convocation(club: MainWindow) -> None:
+    set_rule(club.context.opened, "quorum", "1/2", MeetingKind.ORDINARY)
+    view = create_past_assembly(club).attendance
+    ids = {line.row.name: line.id for line in view.model.rows}
+    view.holder.setText("Anne Vid")
+    for name, presence in (("Anne Allain", AttendanceStatus.PRESENT), ("Anne Barbier", AttendanceStatus.REPRESENTED)):
+        view.table.select_id(ids[name])
+        view.mark_selected(presence)
+        settle(club)
+    assert view.proxy_strip.isVisible()
+    view.next_button.click()
+    settle(club)
+    view.overrule_button.click()
+    settle(club)
+    assert "2 sur 37" in view.quorum_label.text()
+    assert view.second_button.isVisible()
+    view.second_button.click()
+    settle(club)
+    (second,) = club.findChildren(SecondMeetingDialog)
+    second.reject()

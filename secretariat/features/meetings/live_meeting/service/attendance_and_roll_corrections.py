@@ -34,6 +34,7 @@ from secretariat.features.meetings.queries.electoral_roll import load_missing_ro
 from secretariat.features.meetings.rules import RollChange, find_guardian_note
 from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable
 from secretariat.features.meetings.service.roll_and_attendance import save_roll_lines
+from secretariat.features.meetings.voting.vote_times import load_voting_progress
 from secretariat.features.members import queries as member_queries
 from secretariat.features.members.models import Party
 
@@ -142,6 +143,22 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             if command.holder_id is not None:
                 self._record_departure_proxy(unit, meeting, command.party_id, command.holder_id, movement.at)
             return movement.id
+
+    def remove_arrival(self, meeting_id: int, party_id: int) -> None:
+        """Delete a party's latest arrival, recorded by mistake. Raises ``UserError`` once a vote has relied on it."""
+        with self._store.write("") as unit:
+            check_meeting_editable(lock_meeting(unit, meeting_id))
+            name = unit.get(Party, party_id).name
+            unit.label(N_("Arrival or departure of {name} removed"), name=name)
+            last = queries.find_last_movement(unit.session, meeting_id, party_id)
+            if last is None or last.kind is not MovementKind.ARRIVED:
+                raise NotPresentError(N_("Cannot record this departure: {name} is not present."), name=name)
+            votes = load_voting_progress(unit.session, meeting_id)
+            if votes.is_open or (votes.decided_at is not None and last.at <= votes.decided_at):
+                raise UserError(
+                    N_("A vote has already counted {name} as present. Record a departure instead."), name=name
+                )
+            unit.delete(last)
 
     def correct_roll(self, command: CorrectRoll) -> None:
         """Correct a member's right to vote on the frozen roll, e.g. for dues paid at check-in (AG-14).

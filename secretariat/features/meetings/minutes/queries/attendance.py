@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime, time, timedelta
+from functools import cached_property
 from itertools import pairwise
 from zoneinfo import ZoneInfo
 
@@ -15,6 +16,7 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import name_key
 from secretariat.features.association.rules import QuorumBase
 from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.live_meeting.queries import load_live_meeting_record
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MovementRow
 from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode, PresenceSnapshot
 from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
@@ -297,8 +299,20 @@ class QuorumTracker:
         self._session, self._meeting = session, meeting
         self._opening = self._last = opening
 
+    @cached_property
+    def _follows_list(self) -> bool:
+        sitting = load_live_meeting_record(self._session, self._meeting.id)
+        return not self._meeting.quorum_counts_list_only and (sitting is None or sitting.opened_at is None)
+
     def record_vote_quorum(self, vote: Resolution, snapshot: QuorumSnapshot) -> tuple[QuorumFact | None, bool, bool]:
         """Remember a vote's stored quorum and return (quorum, figures changed, rule changed)."""
+        meeting = self._meeting
+        if vote.stated is not None and vote.closed_at is not None and self._follows_list:
+            # The list may have been completed since the vote was typed.
+            listed = load_attendance_at(
+                self._session, meeting, vote.part, vote.closed_at, meeting.held_on, vote.agenda_item_id, from_list=True
+            )
+            snapshot = copy_fields(QuorumSnapshot, listed.quorum)
         quorum, last = self._build_fact(vote, snapshot), self._last
         self._last = quorum
         return quorum, _get_figures_key(quorum) != _get_figures_key(last), _get_rule_key(quorum) != _get_rule_key(last)
@@ -307,7 +321,7 @@ class QuorumTracker:
         """Return (quorum, rule changed) at an instant when a resolution was not put to the vote."""
         meeting = self._meeting
         now = load_attendance_at(
-            self._session, meeting, vote.part, instant, meeting.held_on, vote.agenda_item_id
+            self._session, meeting, vote.part, instant, meeting.held_on, vote.agenda_item_id, from_list=True
         ).quorum
         snapshot = copy_fields(QuorumSnapshot, now)
         quorum = self._build_fact(vote, snapshot)

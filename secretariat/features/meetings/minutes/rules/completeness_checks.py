@@ -225,6 +225,8 @@ def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
     if quorum is not None and quorum.threshold is not None:
         if is_typed_up and quorum.video_counts is not None and quorum.video_decision is None:
             yield check(reason=(N_("the chair’s decision on the members on video"), {}), is_required=quorum.is_in_doubt)
+        elif quorum.is_reached and is_typed_up and facts.has_failed:
+            yield check(reason=(N_("whether the meeting was adjourned for lack of a quorum"), {}), is_required=False)
         elif quorum.is_reached:
             yield check(reason=(N_("the quorum at the opening"), {}), is_met=True)
         elif not (facts.is_held or facts.has_failed):

@@ -401,6 +401,10 @@ class LiveMeetingActions(LiveVoteActions):
             owner=page,
         )
 
+    def remove_arrival(self, party_id: int) -> None:
+        """Delete an arrival that was recorded by mistake."""
+        self._run_action(partial(self._app.live_meeting.remove_arrival, self._page.meeting_id, party_id))
+
     def undo(self, entry_id: int) -> None:
         """Undo the journal entry of the last check-in action, and no other."""
         self._page.presence.check_in.show_status("ok", "")

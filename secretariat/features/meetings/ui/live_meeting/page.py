@@ -64,6 +64,7 @@ def _connect_signals(page: LiveMeetingPage) -> None:
     page.header.officers_requested.connect(page.show_officers)
     page.presence.check_in.check_in_requested.connect(actions.check_in)
     page.presence.check_in.check_out_requested.connect(actions.check_out)
+    page.presence.check_in.removal_requested.connect(actions.remove_arrival)
     page.presence.check_in.arrival.field.escaped.connect(page.on_escape)
     page.presence.check_in.correction.vote_granted.connect(actions.correct_roll)
     page.presence.check_in.newcomers_requested.connect(actions.add_newcomers)

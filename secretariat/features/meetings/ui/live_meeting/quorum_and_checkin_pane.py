@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from PySide6.QtCore import QTimer, Signal
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 from shiboken6 import isValid
 
 from secretariat.core.i18n import _, ngettext
@@ -153,6 +153,7 @@ class MeetingCheckInPanel(Panel):
 
     check_in_requested = Signal(int, object, str, str)  # party id, mode, card number, what to say about the card
     check_out_requested = Signal(int, object)
+    removal_requested = Signal(int)
     undo_requested = Signal(int)
     newcomers_requested = Signal()
     opening_requested = Signal()
@@ -175,6 +176,8 @@ class MeetingCheckInPanel(Panel):
         self.arrival.field.setToolTip(_("Enter uses the selected mode (room or video). Ctrl+Enter uses the other."))
         self.leaver = VoterPicker(_("Name of the person leaving"), _("People present"), large=True)
         self.holder = VoterPicker(_("Gives a proxy to… (optional)"), _("People present"), large=True)
+        self.mistake = QCheckBox(_("Checked in by mistake"))
+        self.mistake.clicked.connect(lambda: self.leaver.field.setFocus())
         self.leaver_label = label("", "strong", wrap=True)
         self.correction = RollCorrectionPanel()
         self.status_strip = ResultStrip()
@@ -195,6 +198,7 @@ class MeetingCheckInPanel(Panel):
             self.leaver_label,
             self.arrival,
             self.leaver,
+            self.mistake,
             self.holder,
             self.correction,
             row(self.status_strip, None, self.departure),
@@ -338,6 +342,8 @@ class MeetingCheckInPanel(Panel):
         for widget in (self.departure, self.mode, self._key):
             widget.setVisible(is_arrival)
         self.back.setVisible(not is_arrival)
+        self.mistake.setVisible(picker is self.leaver)
+        self.mistake.setChecked(False)
         self.leaver_label.setVisible(picker is self.holder)
 
     def _describe(self, elector: Elector) -> PersonLine:
@@ -397,6 +403,10 @@ class MeetingCheckInPanel(Panel):
             self.correction.show_for(live.elector(party_id))
 
     def _on_leaver_picked(self, party_id: int, _with_control: bool) -> None:
+        if party_id and self.mistake.isChecked():
+            self.removal_requested.emit(party_id)
+            self.end_departure()
+            return
         live = self._live
         if live is None or not party_id:
             return
