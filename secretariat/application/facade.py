@@ -50,7 +50,6 @@ if TYPE_CHECKING:
     from secretariat.features.meetings.live_meeting.service.proxies import ProxiesService
     from secretariat.features.meetings.minute_book.service import MinuteBookService
     from secretariat.features.meetings.minutes.service import MinutesService
-    from secretariat.features.meetings.offices.service import OfficeElectionsService
     from secretariat.features.meetings.planning.service import MeetingPlanningService
     from secretariat.features.meetings.service import MeetingsService
     from secretariat.features.meetings.short_minutes.service import ShortMinutesService
@@ -226,12 +225,6 @@ class Application:
         from secretariat.features.meetings.planning.service import MeetingPlanningService
 
         return self.service(MeetingPlanningService)
-
-    @cached_property
-    def office_elections(self) -> OfficeElectionsService:
-        from secretariat.features.meetings.offices.service import OfficeElectionsService
-
-        return self.service(OfficeElectionsService)
 
     @cached_property
     def voting(self) -> VotingService:

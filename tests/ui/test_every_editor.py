@@ -51,7 +51,6 @@ import secretariat.features.meetings.ui.minutes.fact_actions
 import secretariat.features.meetings.ui.minutes.fact_dialogs
 import secretariat.features.meetings.ui.minutes.typed_up_dialogs
 import secretariat.features.meetings.ui.minutes.vote_dialogs
-import secretariat.features.meetings.ui.office_election_dialog
 import secretariat.features.meetings.ui.resolution_editor
 import secretariat.features.member_directory.ui.contact_dialog
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
@@ -150,7 +149,6 @@ from secretariat.features.meetings.minutes.commands import (
     WriteResolution,
 )
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
-from secretariat.features.meetings.offices.commands import SaveOfficeElection
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
@@ -1079,7 +1077,6 @@ BLIND = {
     StatedBallots,
     StatedCandidate,
     TypeUpElection,
-    (secretariat.features.meetings.ui.office_election_dialog, SaveOfficeElection),
     (secretariat.features.meetings.ui.minutes.vote_dialogs, RecordRound),
     (secretariat.features.meetings.ui.live_meeting.election_view, RecordRound),
     # The address that an invoice is about to print, read as its panel opens.

@@ -42,7 +42,6 @@ from secretariat.features.dues.ui.payment_form_lines import ChequeLine, OtherMem
 from secretariat.features.dues.ui.scale_amounts_editor import BracketRow
 from secretariat.features.dues.ui.shared.rates_editor import RateLine
 from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAccountDialog
-from secretariat.features.meetings.ui.office_election_dialog import OfficeElectionForm
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog
 from secretariat.features.meetings.ui.sender_dialog import ask_missing_sender
 from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
@@ -88,7 +87,6 @@ ELSEWHERE = {
     KeyStepsDialog.begin_step: "test_protection.py: the same",
     ExtractDialog: "below: gives a paper, and records nothing",
     LabelSheetDialog: "below: gives a paper, and records nothing",
-    OfficeElectionForm: "test_office_election_dialog.py: it needs a meeting that was held and is not signed",
     CommitteesPage._ask_past_day: "test_committees_page.py: one date, of a ratification or a declaration",
     HandoverDialog: "test_handover_dialog.py: gives a folder, and records nothing",
     BookForm: "the base of three forms that are walked",

@@ -23,6 +23,7 @@ class SaveCommittee:
     term_months: int | None = None
     lots: int | None = None
     is_by_admission: bool = False
+    includes_officers: bool = True
     body_id: int | None = None
     version: int | None = None
 

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import is_same_name, name_key
 from secretariat.db.attachments import load_attachment_content
+from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
@@ -30,13 +32,12 @@ from secretariat.features.committees.rules import (
     get_mandate_end,
     guess_office,
     list_held_offices,
+    parse_offices,
 )
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person_values
 from secretariat.features.members.rules.name_parsing import split_full_name
-
-OfficesByPerson = Mapping[int, Sequence[MandateFunction]]
 
 # Nobody is their own deputy: winning one office of a group gives up the others.
 _EXCLUSIVE_OFFICES = (
@@ -49,6 +50,34 @@ _SINGLE_OFFICES = {MandateFunction.PRESIDENT, MandateFunction.TREASURER, Mandate
 
 class CommitteeNameTakenError(UserError):
     """Raised when another committee has the same name."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ElectedPerson:
+    """Describe what a person won. ``title`` names an office outside the usual ones.
+
+    Other offices held are kept, unless ``replaces_offices``. A newcomer was entered as holding the office since always,
+    but took it at this election.
+    """
+
+    offices: Sequence[MandateFunction] = ()
+    title: str = ""
+    organisation_id: int | None = None
+    replaces_offices: bool = False
+    is_newcomer: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CommitteeRenewal:
+    """Describe an election to ``body``, by person id. ``staying_ids`` keep a seat although their office is taken."""
+
+    body: Committee
+    day: date
+    ends_on: date | None
+    lot: int | None
+    elected: Mapping[int, ElectedPerson]
+    leaving_ids: Collection[int]
+    staying_ids: Collection[int]
 
 
 def get_or_create_bureau(unit: WriteUnit, kind: CommitteeKind = CommitteeKind.BUREAU) -> Committee:
@@ -86,7 +115,7 @@ def resolve_officers(
 
 def find_successor_start(unit: WriteUnit, mandate: Mandate, after: date) -> date | None:
     """Return the first date after ``after`` on which the person's next mandate starts, or another takes the office."""
-    offices = _expand_presidency(_get_offices(mandate) & _SINGLE_OFFICES)
+    offices = expand_presidency(_get_offices(mandate) & _SINGLE_OFFICES)
     return min(
         (
             other.starts_on
@@ -99,23 +128,16 @@ def find_successor_start(unit: WriteUnit, mandate: Mandate, after: date) -> date
     )
 
 
-def seat_officers(
-    unit: WriteUnit,
-    day: date,
-    elected: OfficesByPerson,
-    *,
-    newcomer_ids: Collection[int] = (),
-    leaving_ids: Collection[int] = (),
-) -> dict[str, Any]:
-    """Give the elected their offices from ``day``, end those of the former holders, and replace the signatories.
+def seat_officers(unit: WriteUnit, renewal: CommitteeRenewal) -> dict[str, Any]:
+    """Give the elected their offices, end those of the former holders and of who leaves, and replace the signatories.
 
-    ``newcomer_ids`` are people entered as holding their office since always, who in fact took it on ``day``.
-    ``leaving_ids`` are plain members who leave the bureau unless elected. Returns the JSON record of the
-    changes, for :func:`unseat_officers`.
+    Seats outside the bureau must already be granted. Returns the JSON record of the changes, for
+    :func:`unseat_officers`.
     """
-    seating = _Seating(unit, day, elected)
-    seating.end_plain_seats(leaving_ids)
-    seating.change_mandates(newcomer_ids)
+    seating = _Seating(unit, renewal)
+    seating.end_seats()
+    seating.change_mandates()
+    seating.keep_seats()
     seating.replace_signatories()
     unit.session.flush()
     return seating.changes
@@ -172,12 +194,29 @@ def _find_signature(unit: WriteUnit, signatory: Mapping[str, Any]) -> str | None
 class _Seating:
     """Apply one election to offices, and collect its ``changes``."""
 
-    def __init__(self, unit: WriteUnit, day: date, elected: OfficesByPerson) -> None:
-        self._unit, self._day, self._elected = unit, day, elected
-        self._bureau = get_or_create_bureau(unit)
-        query = select(Mandate).join(Committee).where(Committee.kind.in_(GOVERNING_KINDS)).order_by(Mandate.id)
-        self._mandates = list(unit.session.scalars(query))
-        self._filled = _expand_presidency({office for offices in elected.values() for office in offices})
+    def __init__(self, unit: WriteUnit, renewal: CommitteeRenewal) -> None:
+        day = renewal.day
+        body = renewal.body
+        self._unit = unit
+        self._renewal = renewal
+        self._day = day
+        # Those who enter the bureau. The president of a commission is no officer of the association.
+        self._elected = {
+            person_id: person.offices
+            for person_id, person in renewal.elected.items()
+            if body.kind is CommitteeKind.BUREAU or (body.kind is CommitteeKind.BOARD and person.offices)
+        }
+        if body.kind is CommitteeKind.BUREAU:
+            self._bureau_id: int | None = body.id
+        elif self._elected:
+            self._bureau_id = get_or_create_bureau(unit).id
+        else:
+            self._bureau_id = unit.session.scalar(select(Committee.id).filter_by(kind=CommitteeKind.BUREAU))
+        is_concerned = Committee.kind.in_(GOVERNING_KINDS) if body.kind in GOVERNING_KINDS else Committee.id == body.id
+        self._mandates = list(
+            unit.session.scalars(select(Mandate).join(Committee).where(is_concerned).order_by(Mandate.id))
+        )
+        self._filled = expand_presidency({office for offices in self._elected.values() for office in offices})
         self._filled.discard(MandateFunction.MEMBER)
         self._former_mandates = {
             (mandate.person_id, frozenset(_get_offices(mandate))): mandate
@@ -186,69 +225,94 @@ class _Seating:
         }
         self.changes: dict[str, Any] = {
             "day": day.isoformat(),
-            "last_id": max((mandate.id for mandate in self._mandates), default=0),
+            "last_id": unit.session.scalar(select(func.max(Mandate.id))) or 0,
             "added": [],
             "updated": [],
             "added_signatories": [],
             "removed_signatories": [],
         }
 
-    def end_plain_seats(self, person_ids: Collection[int]) -> None:
+    def end_seats(self) -> None:
+        body = self._renewal.body
+        body_ids = {body.id, self._bureau_id} if body.includes_officers else {body.id}
+        leaving_ids = set(self._renewal.leaving_ids) - set(self._renewal.elected)
         for mandate in self._mandates:
-            is_leaving = mandate.person_id in person_ids and mandate.person_id not in self._elected
-            is_plain = mandate.body_id == self._bureau.id and not _get_offices(mandate)
-            if is_leaving and is_plain and mandate.starts_on < self._day and self._is_running(mandate):
+            if mandate.person_id not in leaving_ids or mandate.starts_on >= self._day or not self._is_running(mandate):
+                continue
+            if mandate.body_id in body_ids:
                 self._update(mandate, ended_on=self._day)
+            elif body.kind is CommitteeKind.BUREAU:
+                self._change_offices(mandate, set())
 
-    def change_mandates(self, newcomer_ids: Collection[int]) -> None:
+    def change_mandates(self) -> None:
         running = [mandate for mandate in self._mandates if self._is_running(mandate)]
-        bodies_with_offices = {self._bureau.id, *(mandate.body_id for mandate in running if _get_offices(mandate))}
+        bodies_with_offices = {self._bureau_id, *(mandate.body_id for mandate in running if _get_offices(mandate))}
         for person_id in dict.fromkeys((*self._elected, *(mandate.person_id for mandate in running))):
+            won = self._renewal.elected.get(person_id, ElectedPerson())
             mandates = [mandate for mandate in running if mandate.person_id == person_id]
             held = {office for mandate in mandates for office in _get_offices(mandate)}
-            if person_id not in self._elected and not held & self._filled:
+            offices = self._compute_offices(won, held)
+            if person_id not in self._elected and offices == held and not (won.title or won.replaces_offices):
                 continue
-            offices = self._compute_offices(person_id, held)
             for mandate in mandates:
-                if person_id in newcomer_ids and mandate.starts_on == SINCE_ALWAYS and _get_offices(mandate):
+                if won.is_newcomer and mandate.starts_on == SINCE_ALWAYS:
                     self._redate(mandate)
                 if mandate.body_id in bodies_with_offices or mandate.starts_on == self._day:
                     self._change_offices(mandate, offices)
-            if person_id in self._elected and all(mandate.body_id != self._bureau.id for mandate in mandates):
-                organisation_id = next((mandate.organisation_id for mandate in mandates), None)
+            if person_id in self._elected and all(mandate.body_id != self._bureau_id for mandate in mandates):
+                organisation_id = won.organisation_id or next((mandate.organisation_id for mandate in mandates), None)
                 self._add(self._build_bureau_mandate(person_id, organisation_id), offices)
+
+    def keep_seats(self) -> None:
+        """Give a plain seat, for the rest of their term, to those who stay and sat only through their office."""
+        body_id = self._renewal.body.id
+        for person_id in self._renewal.staying_ids:
+            mandates = load_records_by(self._unit.session, Mandate.person_id, person_id)
+            if any(row.body_id in (body_id, self._bureau_id) and self._is_running(row) for row in mandates):
+                continue
+            if former := next((row for row in mandates if row.ended_on == self._day), None):
+                seat = Mandate(
+                    body_id=body_id,
+                    person_id=person_id,
+                    organisation_id=former.organisation_id,
+                    planned_end_on=former.planned_end_on,
+                )
+                self._add(seat, set())
 
     def _is_running(self, mandate: Mandate) -> bool:
         """Return whether a mandate runs past the election. An officer elected again has served until then."""
         end = get_mandate_end(mandate.planned_end_on, mandate.ended_on)
-        if mandate.body_id == self._bureau.id and mandate.person_id in self._elected and mandate.ended_on is None:
+        if mandate.body_id == self._bureau_id and mandate.person_id in self._elected and mandate.ended_on is None:
             is_last = (find_successor_start(self._unit, mandate, mandate.starts_on) or date.max) > self._day
             end = end and end + MAX_GAP if is_last else end
         return mandate.starts_on <= self._day and (end is None or end > self._day)
 
-    def _compute_offices(self, person_id: int, held: set[MandateFunction]) -> set[MandateFunction]:
-        won = set(self._elected.get(person_id, ())) - {MandateFunction.MEMBER}
-        if person_id in self._elected and not won:
-            return set()
+    def _compute_offices(self, person: ElectedPerson, held: set[MandateFunction]) -> set[MandateFunction]:
+        won = set(person.offices) - {MandateFunction.MEMBER}
+        if person.replaces_offices or (person.offices and not won):
+            return won
         given_up = {office for group in _EXCLUSIVE_OFFICES if group & won for office in group}
         return (held - self._filled - given_up) | won
 
     def _redate(self, mandate: Mandate) -> None:
         """Make an office start at the election. A board seat is older than the office, and keeps its start."""
-        if mandate.body_id == self._bureau.id:
+        if mandate.body_id == self._bureau_id:
             self._update(mandate, starts_on=self._day)
         else:
             self._update(mandate, function=MandateFunction.MEMBER, title="")
 
     def _change_offices(self, mandate: Mandate, offices: set[MandateFunction]) -> None:
         """Change a mandate that starts at the election; end an older one, and continue it under the new offices."""
-        is_bureau, is_elected = mandate.body_id == self._bureau.id, mandate.person_id in self._elected
+        is_bureau, is_elected = mandate.body_id == self._bureau_id, mandate.person_id in self._elected
+        won = self._renewal.elected.get(mandate.person_id, ElectedPerson())
         is_same = _get_offices(mandate) == offices
+        if (won.title or won.replaces_offices) and (is_elected or not is_bureau):
+            is_same = is_same and won.title == parse_offices(mandate.title)[1]
         if mandate.starts_on == self._day:
             if not is_same:
                 self._update(mandate, **self._build_office_values(mandate, offices))
             return
-        if is_same and not (is_bureau and is_elected and mandate.planned_end_on):
+        if is_same and not (is_bureau and is_elected):
             return
         if is_bureau and is_elected:
             following = self._build_bureau_mandate(mandate.person_id, mandate.organisation_id)
@@ -269,18 +333,31 @@ class _Seating:
             self._add(following, offices)
 
     def _build_bureau_mandate(self, person_id: int, organisation_id: int | None) -> Mandate:
-        end = compute_planned_end(self._day, self._bureau.term_months)
-        return Mandate(
-            body_id=self._bureau.id, person_id=person_id, organisation_id=organisation_id, planned_end_on=end
+        assert self._bureau_id is not None
+        mandate = Mandate(
+            body_id=self._bureau_id,
+            person_id=person_id,
+            organisation_id=organisation_id,
+            planned_end_on=self._renewal.ends_on,
         )
+        if self._bureau_id == self._renewal.body.id:
+            mandate.lot = self._renewal.lot
+        elif term_months := self._unit.get(Committee, self._bureau_id).term_months:
+            mandate.planned_end_on = compute_planned_end(self._day, term_months)
+        return mandate
 
     def _build_office_values(self, mandate: Mandate, offices: set[MandateFunction]) -> dict[str, Any]:
         """Return the function, title and power of signature for some offices. A person elected again keeps hers."""
-        if offices and (former := self._former_mandates.get((mandate.person_id, frozenset(offices)))):
-            return {"function": former.function, "title": former.title, "signature": former.signature}
+        won = self._renewal.elected.get(mandate.person_id, ElectedPerson())
         ranked = sorted(offices, key=PROTOCOL_ORDER.__getitem__) or [MandateFunction.MEMBER]
         civility = self._unit.get(Party, mandate.person_id).civility
-        return {"function": ranked[0], "title": format_offices_title(ranked, civility) if ranked[1:] else ""}
+        usual_title = format_offices_title(ranked, civility) if ranked[1:] else ""
+        values: dict[str, Any] = {"function": ranked[0], "title": won.title or usual_title}
+        if offices and (former := self._former_mandates.get((mandate.person_id, frozenset(offices)))):
+            values["signature"] = former.signature
+            if not (won.title or won.replaces_offices):
+                values |= {"function": former.function, "title": former.title}
+        return values
 
     def _add(self, mandate: Mandate, offices: set[MandateFunction]) -> None:
         mandate.starts_on = self._day
@@ -303,7 +380,7 @@ class _Seating:
             office for mandate in self._mandates if mandate.starts_on > self._day for office in _get_offices(mandate)
         }
         for office in sorted(self._filled - {MandateFunction.CO_PRESIDENT}, key=PROTOCOL_ORDER.__getitem__):
-            group = _expand_presidency({office})
+            group = expand_presidency({office})
             former = [signatory for signatory in signatories if guess_office(signatory.title) in group]
             if group & later or not (former or (group == PRESIDENCY and not signatories)):
                 continue
@@ -336,7 +413,7 @@ def _get_offices(mandate: Mandate) -> set[MandateFunction]:
     return set(list_held_offices(mandate.function, mandate.title))
 
 
-def _expand_presidency(offices: set[MandateFunction]) -> set[MandateFunction]:
+def expand_presidency(offices: set[MandateFunction]) -> set[MandateFunction]:
     """Count president and co-president as one office."""
     return offices | PRESIDENCY if offices & PRESIDENCY else offices
 

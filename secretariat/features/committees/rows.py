@@ -32,6 +32,7 @@ class CommitteeRow:
     term_months: int | None = None
     lots: int | None = None
     is_by_admission: bool = False
+    includes_officers: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -100,6 +100,20 @@ def guess_office(text: str) -> MandateFunction | None:
     return next((office for office, pattern in _OFFICE_PATTERNS if re.search(rf"\b({pattern})\b", folded)), None)
 
 
+def parse_offices(text: str) -> tuple[tuple[MandateFunction, ...], str]:
+    """Return the offices that a text names, and the text itself unless it is made of the usual titles."""
+    usual = {
+        normalize(format_offices_title([office], civility)): office
+        for office in MandateFunction
+        for civility in ("", "Mme")
+    }
+    title = " ".join(text.split())
+    parts = [normalize(part) for part in re.split(r", | et | and ", title) if part]
+    found = {usual.get(part) or guess_office(part) for part in parts} - {MandateFunction.MEMBER}
+    offices = tuple(office for office in PROTOCOL_ORDER if office in found)
+    return offices, "" if all(part in usual for part in parts) else title
+
+
 def list_held_offices(function: MandateFunction, title: str) -> tuple[MandateFunction, ...]:
     """Return a mandate's function, then the other offices of a title such as « Trésorier et secrétaire ».
 
@@ -230,19 +244,19 @@ def format_offices_title(offices: Sequence[MandateFunction], civility: str) -> s
 
 
 def neutralise_title(title: str, civility: str) -> str:
-    """Name the office, « Trésorerie », instead of its holder if the civility is unknown. Custom titles are kept."""
+    """Give both genders of a title, « Trésorier(ère) », if the civility is unknown. Custom titles are kept."""
     if infer_gender(civility) is not Gender.NONE:
         return title
     neutral_by_label = {
         _(function.label).lower(): neutral
         for function, neutral in (
-            (MandateFunction.PRESIDENT, pgettext("office", "presidency")),
-            (MandateFunction.CO_PRESIDENT, pgettext("office", "co-presidency")),
-            (MandateFunction.VICE_PRESIDENT, pgettext("office", "vice-presidency")),
-            (MandateFunction.TREASURER, pgettext("office", "treasury")),
-            (MandateFunction.DEPUTY_TREASURER, pgettext("office", "deputy treasury")),
-            (MandateFunction.SECRETARY, pgettext("office", "secretariat")),
-            (MandateFunction.DEPUTY_SECRETARY, pgettext("office", "deputy secretariat")),
+            (MandateFunction.PRESIDENT, pgettext("any gender", "president")),
+            (MandateFunction.CO_PRESIDENT, pgettext("any gender", "co-president")),
+            (MandateFunction.VICE_PRESIDENT, pgettext("any gender", "vice-president")),
+            (MandateFunction.TREASURER, pgettext("any gender", "treasurer")),
+            (MandateFunction.DEPUTY_TREASURER, pgettext("any gender", "deputy treasurer")),
+            (MandateFunction.SECRETARY, pgettext("any gender", "secretary")),
+            (MandateFunction.DEPUTY_SECRETARY, pgettext("any gender", "deputy secretary")),
             (MandateFunction.MEMBER, pgettext("function", "Member").lower()),
         )
     }

@@ -86,7 +86,6 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.meetings.decisions import models as decisions_models
     from secretariat.features.meetings.live_meeting import models as live_meeting_models
     from secretariat.features.meetings.minute_book import models as minute_book_models
-    from secretariat.features.meetings.offices import models as offices_models
     from secretariat.features.meetings.proxies import models as proxies_models
     from secretariat.features.meetings.voting import models as voting_models
 
@@ -95,7 +94,6 @@ def _import_models() -> list[ModuleType]:
         live_meeting_models,
         minute_book_models,
         models,
-        offices_models,
         proxies_models,
         voting_models,
     ]
@@ -110,9 +108,9 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
 
 @BEFORE_COMMIT.implement(FEATURE)
 def _before_commit(unit: WriteUnit) -> None:
-    from secretariat.features.meetings.offices.mandate_sync import sync_office_elections
+    from secretariat.features.meetings.offices.mandate_sync import sync_elections
 
-    sync_office_elections(unit)
+    sync_elections(unit)
 
 
 @COMMIT_VALIDATORS.implement(FEATURE)

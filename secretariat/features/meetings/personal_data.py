@@ -32,7 +32,6 @@ from secretariat.features.meetings.models import (
     Roll,
     RollLine,
 )
-from secretariat.features.meetings.offices.models import ElectedOfficer, OfficeElection
 from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
 from secretariat.features.meetings.voting.models import (
     BallotMark,
@@ -160,6 +159,8 @@ PERSONAL_DATA_SPECS = (
             pseudonym_column(Candidate.name),
             kept_column(Candidate.organisation, N_("Representation")),
             kept_column(Candidate.list_name),
+            kept_column(Candidate.functions),
+            kept_column(Candidate.title, N_("Function")),
             erased_column(Candidate.born_on),
             erased_column(Candidate.statement, N_("Text")),
         ),
@@ -168,13 +169,6 @@ PERSONAL_DATA_SPECS = (
         beside=(Candidate.organisation_id,),
     ),
     _meeting_spec(CandidateVotes, ""),
-    *ownerless_tables(N_("Meetings"), OfficeElection, law=LegalRetention.MEETING),
-    _meeting_spec(
-        ElectedOfficer,
-        N_("Election of officers"),
-        (*_MEETING, kept_column(ElectedOfficer.function, N_("Function")), pseudonym_column(ElectedOfficer.name)),
-        whose=(ElectedOfficer.person_id,),
-    ),
     PersonalDataSpec(
         MeetingDecision,
         N_("Decisions"),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
@@ -12,9 +13,12 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.features.committees.commands import SaveMandate
 from secretariat.features.committees.models import Mandate
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut
+from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.minutes.queries.resolutions_and_elections import load_ballot_choices
+from secretariat.features.meetings.offices.mandate_sync import SeatNotAllowedError
 from secretariat.features.meetings.service.base_and_state_checks import MeetingEndedError, MinutesLockedError
 from secretariat.features.meetings.text import format_reasons
 from secretariat.features.meetings.voting.commands import RecordCounts, SaveResolution
@@ -22,7 +26,6 @@ from secretariat.features.meetings.voting.models import Candidate, Election
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
-from secretariat.features.meetings.voting.service.election_results import SeatNotAllowedError
 from secretariat.features.meetings.voting.text import format_round_explanation
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.meetings_sample import HELD_ON
@@ -99,7 +102,7 @@ def test_the_minutes_tell_that_a_seat_was_declined(app: Application, clock: Fixe
     assert "Candidats :" not in text  # The table names them all.
     assert "| M. Hugo Delmas | 12 | élu |\n| Mme Léa Guérin | 10 | élue |\n| M. Noé Prigent | 8 | non élu |" in text
     assert "M. Hugo Delmas, élu, renonce à son siège.\n\nMme Léa Guérin est **élue**." in text
-    assert "Guérin est **élue**. Cette personne accepte son mandat. Un siège reste vacant." in text
+    assert "Guérin est **élue**. Un siège reste vacant." in text
 
 
 def test_the_minutes_tell_a_declined_seat_after_the_round_that_it_follows(app: Application, clock: FixedClock) -> None:
@@ -157,7 +160,7 @@ def test_an_election_ends_when_nobody_stands_for_the_seats_left(app: Application
     assert sitting_people(board, election) == {"Hugo Delmas"}
     text = minutes_text(board)
     assert "Mme Léa Guérin et M. Noé Prigent retirent leur candidature." in text
-    assert "M. Hugo Delmas est **élu**. Cette personne accepte son mandat. Un siège reste vacant." in text
+    assert "M. Hugo Delmas est **élu**. Un siège reste vacant." in text
 
 
 def test_a_further_round_is_given_up_only_when_the_seats_are_left_vacant_on_purpose(
@@ -172,9 +175,7 @@ def test_a_further_round_is_given_up_only_when_the_seats_are_left_vacant_on_purp
     assert_undoable(app, lambda: app.voting.close_election(election, leaves_vacant=True))
     assert not app.voting.election(election).needs_next
     assert sitting_people(board, election) == {"Hugo Delmas"}
-    assert "M. Hugo Delmas est **élu**. Cette personne accepte son mandat. Un siège reste vacant." in minutes_text(
-        board
-    )
+    assert "M. Hugo Delmas est **élu**. Un siège reste vacant." in minutes_text(board)
 
 
 def test_an_election_that_elected_nobody_ends_with_all_its_seats_vacant(app: Application, clock: FixedClock) -> None:
@@ -240,9 +241,7 @@ def test_closing_the_sitting_leaves_the_seats_of_a_round_that_was_not_held_vacan
     hold_round(board, clock, election, {hugo: 12, léa: 5})
     assert_undoable(app, lambda: app.live_meeting.close_meeting(board.meeting))
     assert sitting_people(board, election) == {"Hugo Delmas"}
-    assert "M. Hugo Delmas est **élu**. Cette personne accepte son mandat. Un siège reste vacant." in minutes_text(
-        board
-    )
+    assert "M. Hugo Delmas est **élu**. Un siège reste vacant." in minutes_text(board)
 
 
 def test_the_sitting_does_not_close_while_somebody_elected_cannot_take_the_seat(
@@ -252,7 +251,7 @@ def test_the_sitting_does_not_close_while_somebody_elected_cannot_take_the_seat(
     election = add_election(board, seats=1)
     (hugo,) = stand(board, election, "Hugo")
     body = app.voting.election(election).body_id
-    app.committees.save_mandate(SaveMandate(body_id=body, person_id=board.people["Hugo"], starts_on=date(2027, 1, 1)))
+    app.committees.save_mandate(SaveMandate(body_id=body, person_id=board.people["Hugo"], starts_on=HELD_ON))
     hold_round(board, clock, election, {hugo: 17})
     with pytest.raises(SeatNotAllowedError):
         app.live_meeting.close_meeting(board.meeting)
@@ -369,7 +368,7 @@ def test_a_latecomer_does_not_stand_in_for_an_elector_who_left(app: Application,
     ("since", "until", "advice"),
     [
         (HELD_ON, None, "corrigez ses dates"),
-        (date(2027, 1, 1), None, "terminez-le d’abord"),
+        (date(2027, 1, 1), None, ""),
         (date(2027, 1, 1), HELD_ON + timedelta(days=9), ""),
     ],
 )
@@ -431,3 +430,26 @@ def test_no_undoing_leaves_a_round_open_in_a_closed_sitting(app: Application, cl
         app.undo(counted)
     app.undo()
     app.undo(counted)
+
+
+def test_offices_and_acceptance_are_added_to_a_live_count_but_not_other_winners(
+    app: Application, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board, seats=1)
+    (hugo,) = stand(board, election, "Hugo")
+    hold_round(board, clock, election, {hugo: 17})
+    app.voting.close_election(election)
+    assert "accepte" not in minutes_text(board)
+    winner = StatedCandidate(person=board.people["Hugo"], offices=(MandateFunction.TREASURER,))
+    command = TypeUpElection(
+        meeting_id=board.meeting,
+        body_id=CommitteeKind.BOARD,
+        election_id=election,
+        candidates=(winner,),
+        is_accepted=True,
+    )
+    app.minutes.type_up_election(command)
+    assert "accepte son mandat. Les fonctions sont attribuées à M. Hugo Delmas comme trésorier." in minutes_text(board)
+    with pytest.raises(UserError):
+        app.minutes.type_up_election(replace(command, candidates=(StatedCandidate(person="Zoé Neuve"),)))

@@ -337,7 +337,7 @@ def test_an_election_tells_its_rounds_and_who_is_elected() -> None:
         "| Mme Hélène Fournier | 50 | élue |",
         "| M. Karim Khelifi | 49 | élu |",
         "À égalité de voix, la personne la plus âgée l’emporte : M. Karim Khelifi.",
-        "Mme Hélène Fournier et M. Karim Khelifi sont **élus**. Ces personnes acceptent leur mandat.",
+        "Mme Hélène Fournier et M. Karim Khelifi sont **élus**.",
         "Les mandats prennent fin le 30 juin 2030.",
     ):
         assert words in text, words
@@ -355,7 +355,7 @@ def test_an_election_names_its_body_and_lists_the_beaten_below_the_elected() -> 
 
 def test_elected_women_agree_in_the_feminine_and_empty_seats_are_said() -> None:
     text = "\n".join(build_election_blocks(election((WOMAN,)))).replace(NBSP, " ")
-    assert "Mme Hélène Fournier est **élue**. Cette personne accepte son mandat." in text
+    assert "Mme Hélène Fournier est **élue**." in text
     assert "Le mandat prend fin le 30 juin 2030. Un siège reste vacant." in text
     assert "| M. Karim Khelifi | 49 | non élu |" in text
 

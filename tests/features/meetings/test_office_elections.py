@@ -1,22 +1,24 @@
 """Test elections to offices, and what they do to mandates, signatories and the declaration."""
 
-from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
 
-from secretariat.core.errors import UserError
+from secretariat.core.errors import StaleRecordError, UserError
+from secretariat.core.questions import answering
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees.commands import NameOfficers, SaveCommittee, SaveMandate
+from secretariat.features.committees.commands import EndMandate, NameOfficers, SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
-from secretariat.features.meetings.offices.commands import SaveOfficeElection
-from secretariat.features.meetings.offices.text import format_office_election, is_office_election_title
+from secretariat.features.meetings.minutes.commands import CorrectOpening, StatedCandidate, TypeUpElection
+from secretariat.features.meetings.offices.text import is_office_election_title
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.workstations import other_workstation
 
 
 class Club:
@@ -39,7 +41,30 @@ class Club:
 
     def elect(self, *officers, **fields) -> int:
         fields.setdefault("meeting_id", self.meeting_id)
-        return self.app.office_elections.save(SaveOfficeElection(officers=officers, **fields))
+        candidates = tuple(
+            StatedCandidate(person=person, offices=tuple(office for office, holder in officers if holder == person))
+            for person in dict.fromkeys(person for _office, person in officers)
+        )
+        return self.app.minutes.type_up_election(
+            TypeUpElection(**{"body_id": CommitteeKind.BUREAU, "candidates": candidates} | fields)
+        )
+
+    def elect_board(self, *people, **fields) -> int:
+        return self.elect(
+            body_id=CommitteeKind.BOARD, candidates=tuple(StatedCandidate(person=person) for person in people), **fields
+        )
+
+    def remove(self, election_id):
+        self.app.minutes.drop_result(self.app.voting.election(election_id).meeting_id, None, election_id=election_id)
+
+    def statement(self, meeting_id=None):
+        return " ".join(self.app.minutes.election_statements(meeting_id or self.meeting_id).values()).replace(
+            "\xa0", " "
+        )
+
+    def seats(self, kind=CommitteeKind.BOARD):
+        (detail,) = (detail for detail in self.app.committees.overview() if detail.body.kind is kind)
+        return sorted(seat.person.split()[0] for seat in detail.seats)
 
     def officers(self, on=None):
         return {row.first_name: " / ".join(row.functions) for row in self.app.committees.officers(on)}
@@ -65,7 +90,7 @@ def test_an_election_in_an_empty_file_creates_the_bureau_and_is_one_undo_step(cl
     assert club.signatories() == [("Alice Zola", "Présidente")]
     assert club.changes_to_declare() == [club.day]
     club.app.undo()
-    assert (club.officers(), club.signatories(), club.app.office_elections.elections(club.meeting_id)) == ({}, [], ())
+    assert (club.officers(), club.signatories(), club.app.voting.elections(club.meeting_id)) == ({}, [], ())
 
 
 @pytest.mark.parametrize("is_entered_first", [True, False])
@@ -78,7 +103,7 @@ def test_only_the_offices_filled_change_hands_and_removal_restores_them(club, is
     assert club.officers() == {"Denise": "Présidente", "Étienne": "Trésorier", "Bruno": "Secrétaire"}
     assert club.officers(club.day - timedelta(days=1)) == FIRST_OFFICERS
     assert club.signatories() == [("Denise Roy", "Présidente")]
-    club.app.office_elections.remove(election_id)
+    club.remove(election_id)
     assert (club.officers(), club.changes_to_declare()) == (FIRST_OFFICERS, [])
     assert club.signatories() == [("Alice Zola", "Présidente")]
 
@@ -86,9 +111,12 @@ def test_only_the_offices_filled_change_hands_and_removal_restores_them(club, is
 def test_officers_elected_again_are_nothing_to_declare_unless_they_are_newcomers(club):
     club.name_first_officers()
     election_id = club.elect((Office.PRESIDENT, club.alice))
-    assert (len(club.app.committees.mandates()), club.changes_to_declare()) == (2, [])
+    assert (len(club.app.committees.mandates()), club.changes_to_declare()) == (3, [])
     assert club.app.minute_book.post_meeting_tasks(club.meeting_id).deadline is None
-    club.elect((Office.PRESIDENT, club.alice), id=election_id, newcomer_ids=frozenset({club.alice}))
+    club.elect(
+        candidates=(StatedCandidate(person=club.alice, offices=(Office.PRESIDENT,), is_newcomer=True),),
+        election_id=election_id,
+    )
     assert club.changes_to_declare() == [club.day]
     assert club.app.minute_book.post_meeting_tasks(club.meeting_id).deadline is not None
 
@@ -98,12 +126,13 @@ def test_a_plain_member_who_does_not_stay_leaves_until_the_election_is_corrected
     president, leaving_ids = (Office.PRESIDENT, club.alice), frozenset({club.bruno})
     election_id = club.elect(president, leaving_ids=leaving_ids)
     assert set(club.officers()) == {"Alice"}
-    choices = club.app.office_elections.choices(club.meeting_id)
-    assert (choices.plain_members, choices.elections[0].leaving_ids) == (((club.bruno, "Bruno Caron"),), leaving_ids)
-    club.elect(president, id=election_id)
+    choices = club.app.minutes.election_choices(club.meeting_id, None, election_id)
+    assert [member.name for member in choices.bodies[0].members] == ["Bruno Caron"]
+    assert choices.election.leaving_ids == [club.bruno]
+    club.elect(president, election_id=election_id)
     assert set(club.officers()) == {"Alice", "Bruno"}
-    club.elect(president, id=election_id, leaving_ids=leaving_ids)
-    club.app.office_elections.remove(election_id)
+    club.elect(president, election_id=election_id, leaving_ids=leaving_ids)
+    club.remove(election_id)
     assert set(club.officers()) == {"Bruno"}
 
 
@@ -114,7 +143,7 @@ def test_a_former_officer_keeps_a_plain_board_seat(club):
         club.app.committees.save_mandate(mandate)
     election_id = club.elect((Office.CO_PRESIDENT, club.bruno), (Office.CO_PRESIDENT, club.denise))
     assert club.officers() == {"Bruno": "Co-président", "Denise": "Co-présidente", "Alice": "Administratrice"}
-    club.app.office_elections.remove(election_id)
+    club.remove(election_id)
     assert club.officers() == {"Alice": "Présidente", "Bruno": "Administrateur"}
 
 
@@ -125,7 +154,7 @@ def test_an_election_typed_after_a_later_one_ends_where_that_one_starts(club):
     club.elect((Office.PRESIDENT, club.denise))
     assert [next(iter(club.officers(day))) for day in (club.day, later_on)] == ["Denise", "Étienne"]
     assert club.signatories() == [("Étienne Abeille", "Président")]
-    club.app.office_elections.remove(later_id)
+    club.remove(later_id)
     assert (next(iter(club.officers())), club.signatories()) == ("Denise", [("Denise Roy", "Présidente")])
 
 
@@ -141,22 +170,28 @@ def test_offices_follow_a_corrected_meeting_date(club):
 def test_the_sentence_states_only_what_was_entered(club):
     item_id = club.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=club.meeting_id, title="Élection du bureau"))
     club.elect((Office.TREASURER, club.camille), (Office.PRESIDENT, club.alice))
-    (election,) = club.app.office_elections.elections(club.meeting_id)
-    names = "Mme Alice Zola comme présidente et Camille Morel (trésorerie)"
+    (election,) = club.app.voting.elections(club.meeting_id)
+    names = "Mme Alice Zola comme présidente et Camille Morel comme trésorier(ère)"
 
     def word(**fields):
-        return format_office_election(replace(election, **fields)).replace("\xa0", " ")
+        club.elect((Office.TREASURER, club.camille), (Office.PRESIDENT, club.alice), election_id=election.id, **fields)
+        return club.statement()
 
     assert election.agenda_item_id == item_id
     assert word() == f"L’assemblée élit {names}."
     assert word(for_count=5, abstention_count=1) == f"L’assemblée élit {names}, par 5 voix pour et 1 abstention."
-    assert word(is_unanimous=True, is_accepted=True) == (
+    assert word(stated=StatedResult(is_unanimous=True), is_accepted=True) == (
         f"L’assemblée élit à l’unanimité {names}. Les personnes élues acceptent leurs fonctions."
     )
 
 
 @pytest.mark.parametrize(
-    "fields", [{"for_count": 1, "against_count": 4}, {"is_unanimous": True, "against_count": 1}, {"against_count": 1}]
+    "fields",
+    [
+        {"for_count": 1, "against_count": 4},
+        {"stated": StatedResult(is_unanimous=True), "against_count": 1},
+        {"against_count": 1},
+    ],
 )
 def test_figures_that_elect_nobody_are_refused(club, fields):
     with pytest.raises(UserError):
@@ -167,7 +202,7 @@ def test_the_minutes_await_the_election_then_state_it_and_the_voters_stay_on_the
     club.name_first_officers()
     meeting_id = club.add_meeting(club.day + timedelta(days=1), MeetingKind.BUREAU)
     club.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection du trésorier"))
-    assert [item.awaited.fills_offices for item in club.app.minutes.facts(meeting_id).items] == [True]
+    assert [item.awaited.is_election for item in club.app.minutes.facts(meeting_id).items] == [True]
     club.elect((Office.TREASURER, club.denise), (Office.SECRETARY, club.denise), meeting_id=meeting_id)
     page = club.app.minutes.page(meeting_id)
     assert page.facts.items[0].awaited is None
@@ -183,8 +218,114 @@ def test_candidates_are_sorted_by_family_name_without_accents(club):
         voting.save_candidate(SaveCandidate(election_id=election_id, person_id=person_id))
     (election,) = voting.elections(club.meeting_id)
     assert [row.name for row in election.candidates] == ["Étienne Abeille", "Bruno Caron", "Alice Zola"]
+    (fact,) = club.app.minutes.facts(club.meeting_id).off_agenda_item.elections
+    assert [name.text.split()[-1] for name in fact.candidates] == ["Abeille", "Caron", "Zola"]
 
 
 def test_titles_that_elect_officers_are_recognised():
     assert all(map(is_office_election_title, ("Élection du bureau", "Désignation de la trésorière")))
     assert not any(map(is_office_election_title, ("Désignation du secrétaire de séance", "Rapport du trésorier")))
+
+
+def test_the_second_election_of_a_board_renews_keeps_and_ends_seats(club):
+    club.name_first_officers()
+    club.elect_board(club.denise, club.camille)
+    assert club.seats() == ["Alice", "Bruno", "Camille", "Denise"]
+    meeting_id = club.add_meeting(club.day + timedelta(days=5))
+    election_id = club.elect_board(
+        club.alice,
+        club.denise,
+        club.etienne,
+        meeting_id=meeting_id,
+        leaving_ids=frozenset({club.camille}),
+        for_count=5,
+        against_count=0,
+    )
+    assert club.seats() == ["Alice", "Bruno", "Denise", "Étienne"]
+    assert club.officers()["Alice"] == "Présidente"
+    assert club.statement(meeting_id) == (
+        "L’assemblée réélit au conseil d’administration Mme Denise Roy et Mme Alice Zola et élit M. Étienne Abeille, "
+        "par 5 voix pour. Camille Morel quitte ses fonctions."
+    )
+    assert len(club.app.meetings.attendance(club.add_meeting(club.app.today, MeetingKind.BOARD))) == 4
+    assert not any(detail.warnings for detail in club.app.committees.overview())
+    club.remove(election_id)
+    assert club.seats() == ["Alice", "Bruno", "Camille", "Denise"]
+
+
+def test_a_board_may_leave_the_officers_out(club):
+    club.name_first_officers()
+    club.app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD, includes_officers=False))
+    club.elect_board(club.denise)
+    assert club.seats() == ["Denise"]
+
+
+def test_officers_entered_on_the_board_belong_to_the_bureau(club):
+    officers = ((Office.PRESIDENT, club.alice), (Office.TREASURER, club.bruno))
+    club.app.committees.name_officers(NameOfficers(officers=officers, kind=CommitteeKind.BOARD))
+    club.elect((Office.TREASURER, club.denise))
+    assert club.seats(CommitteeKind.BUREAU) == ["Alice", "Denise"]
+    assert club.seats() == ["Alice", "Bruno", "Denise"]
+
+
+def test_the_user_says_whether_a_replaced_officer_remains_a_member(club):
+    club.name_first_officers()
+    with answering(lambda _question: True):
+        election_id = club.elect((Office.PRESIDENT, club.denise), staying_ids=frozenset({club.alice}))
+    assert "Alice" not in club.officers()
+    club.elect((Office.PRESIDENT, club.denise), staying_ids=frozenset({club.alice}), election_id=election_id)
+    assert club.officers()["Alice"] == "Membre"
+
+
+def test_scores_decide_who_is_elected_and_a_tie_is_left_to_the_user(club):
+    def elect(*scores):
+        people = zip((club.alice, club.bruno, club.denise), scores, strict=True)
+        club.elect(
+            candidates=tuple(StatedCandidate(person=person, votes=(votes,)) for person, votes in people), seats=2
+        )
+
+    with pytest.raises(UserError, match="égalité"):
+        elect(4, 3, 3)
+    elect(4, 2, 3)
+    assert set(club.officers()) == {"Alice", "Denise"}
+
+
+@pytest.mark.parametrize("kind", [CommitteeKind.BUREAU, CommitteeKind.BOARD])
+def test_an_unusual_office_may_last_until_the_next_assembly(club, kind):
+    candidate = StatedCandidate(person=club.denise, title="Responsable du matériel")
+    club.elect(body_id=kind, candidates=(candidate,), ends_at_next_assembly=True)
+    assert club.officers() == {"Denise": "Responsable du matériel"}
+    assert club.statement().endswith("comme responsable du matériel. Le mandat court jusqu’à la prochaine assemblée.")
+
+
+def test_correcting_an_election_keeps_a_later_resignation(club):
+    election_id = club.elect((Office.PRESIDENT, club.alice))
+    (mandate,) = club.app.committees.mandates()
+    club.app.committees.end_mandate(EndMandate(mandate_id=mandate.id, ended_on=club.day + timedelta(days=2)))
+    club.elect((Office.PRESIDENT, club.alice), (Office.TREASURER, club.bruno), election_id=election_id)
+    assert set(club.officers()) == {"Bruno"}
+
+
+def test_an_election_corrected_elsewhere_is_not_overwritten(club):
+    election_id = club.elect_board(club.alice)
+    version = club.app.voting.election(election_id).version
+    club.elect_board(club.bruno, election_id=election_id, version=version)
+    with other_workstation(club.app) as other:
+        club.app = other
+        with pytest.raises(StaleRecordError):
+            club.elect_board(club.denise, election_id=election_id, version=version)
+
+
+def test_correcting_finished_minutes_corrects_the_mandates(club):
+    app = club.app
+    election_id = club.elect((Office.PRESIDENT, club.alice), body_id=CommitteeKind.BOARD)
+    app.minutes.begin_minutes(club.meeting_id)
+    app.minutes.correct_opening(
+        CorrectOpening(meeting_id=club.meeting_id, chaired_by="Alice Zola", secretary="Denise Roy")
+    )
+    app.minute_book.finish(club.meeting_id)
+    app.minute_book.correct(club.meeting_id)
+    club.elect((Office.PRESIDENT, club.bruno), body_id=CommitteeKind.BOARD, election_id=election_id)
+    app.minute_book.finish(club.meeting_id)
+    assert club.officers() == {"Bruno": "Président"}
+    assert app.minute_book.verify() is None

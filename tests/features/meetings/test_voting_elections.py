@@ -13,6 +13,10 @@ from secretariat.features.association.rules import MeetingKind, TieBreak
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.offices.mandate_sync import (
+    CandidatePersonRequiredError,
+    SeatNotAllowedError,
+)
 from secretariat.features.meetings.voting.commands import MarkVoted, SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rules.election_winners import InconsistentCountsError
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, RoundState
@@ -22,10 +26,6 @@ from secretariat.features.meetings.voting.service.base_and_state_checks import (
     MeetingNotInSessionError,
     NotAVoterError,
     VoteStateError,
-)
-from secretariat.features.meetings.voting.service.election_results import (
-    CandidatePersonRequiredError,
-    SeatNotAllowedError,
 )
 from secretariat.features.meetings.voting.service.election_rounds import LotRequiredError, NoCandidatesError
 from secretariat.features.meetings.voting.service.election_setup import (
@@ -265,7 +265,7 @@ def test_a_seat_is_held_by_a_person_who_does_not_sit_there_already(app: Applicat
     without = app.voting.save_candidate(SaveCandidate(election_id=election, organisation_id=company))
     (hugo,) = stand(board, election, "Hugo")
     body = app.voting.election(election).body_id
-    app.committees.save_mandate(SaveMandate(body_id=body, person_id=board.people["Hugo"], starts_on=date(2027, 1, 1)))
+    app.committees.save_mandate(SaveMandate(body_id=body, person_id=board.people["Hugo"], starts_on=app.today))
     round_ = app.voting.open_round(election)
     count(board, round_, {without: 17, hugo: 16})
     app.voting.close_round(round_)

@@ -49,7 +49,7 @@ def test_each_candidate_is_approved_where_the_statutes_say_so(app: Application, 
     text = written(app, board.meeting)
     assert "| 7 | 10 | non élu |" in text
     assert "Guérin (15 oui, 0 non) et " in text
-    assert "(8 oui, 2 non). Ces personnes acceptent leur mandat. Un siège reste vacant." in text
+    assert "(8 oui, 2 non). Un siège reste vacant." in text
 
 
 def test_a_whole_list_is_elected_by_one_vote_which_gives_the_mandates(app: Application, clock: FixedClock) -> None:
@@ -72,8 +72,7 @@ def test_a_whole_list_is_elected_by_one_vote_which_gives_the_mandates(app: Appli
     assert row.is_closed
     assert all(candidate.mandate_id for candidate in row.candidates)
     expected = (
-        "Les deux candidats sont **élus** ensemble par 13 voix pour, 2 contre et 2 abstentions."
-        " Ces personnes acceptent leur mandat. Les mandats prennent"
+        "Les deux candidats sont **élus** ensemble par 13 voix pour, 2 contre et 2 abstentions. Les mandats prennent"
     )
     assert written(app, board.meeting).count(expected) == 1
     assert row.ends_on is not None

@@ -25,6 +25,8 @@ def upgrade() -> None:
     _record_listed_proxies()
     _move_decision_states_to_tasks()
     _convert_votes_between_texts()
+    _add_election_details()
+    _merge_office_elections()
 
 
 def _convert_votes_between_texts() -> None:
@@ -272,3 +274,98 @@ def _add_decision_tasks(connection: sa.Connection, task: sa.Table) -> None:
         elif decision.horizon in terms:
             values["term"] = decision.horizon
         connection.execute(task.insert().values(values))
+
+
+def _add_election_details() -> None:
+    op.add_column("body", sa.Column("includes_officers", sa.Boolean(), nullable=False, server_default=sa.true()))
+    for name in ("for_count", "against_count", "abstention_count"):
+        op.add_column("election", sa.Column(name, sa.Integer()))
+    for name in ("is_by_board", "is_accepted", "ends_at_next_assembly"):
+        op.add_column("election", sa.Column(name, sa.Boolean(), nullable=False, server_default=sa.false()))
+    for name in ("leaving_ids", "staying_ids", "mandate_changes", "former_ids"):
+        op.add_column("election", sa.Column(name, sa.Text()))
+    op.add_column("candidate", sa.Column("functions", sa.Text()))
+    op.add_column("candidate", sa.Column("title", sa.String(), nullable=False, server_default=""))
+    for name in ("replaces_offices", "is_reelected", "is_newcomer"):
+        op.add_column("candidate", sa.Column(name, sa.Boolean(), nullable=False, server_default=sa.false()))
+    # Signed minutes of a live election state the acceptance, and their extracts must go on doing so.
+    op.execute(
+        "UPDATE election SET is_accepted = TRUE WHERE is_closed AND stated IS NULL"
+        " AND meeting_id IN (SELECT id FROM meeting WHERE minutes_state IN ('signed', 'approved', 'sealed'))"
+    )
+
+
+def _merge_office_elections() -> None:
+    """Turn each election of officers into an election to the bureau."""
+    connection = op.get_bind()
+    query = (
+        "SELECT o.*, i.title FROM office_election o LEFT JOIN agenda_item i ON i.id = o.agenda_item_id ORDER BY o.id"
+    )
+    for former in connection.execute(sa.text(query)).all():
+        _copy_office_election(connection, former)
+    op.execute(
+        "UPDATE journal_entry SET is_undoable = FALSE WHERE id IN (SELECT entry_id FROM journal_change"
+        " WHERE table_name IN ('office_election', 'elected_officer'))"
+    )
+    # The erasure of a person would no longer find the names in these rows.
+    op.execute("DELETE FROM journal_change WHERE table_name IN ('office_election', 'elected_officer')")
+    op.drop_table("elected_officer")
+    op.drop_table("office_election")
+
+
+def _copy_office_election(connection: sa.Connection, former: Any) -> None:
+    def insert(table: str, **values: Any) -> Any:
+        values["version"] = 1
+        connection.execute(sa.table(table, *map(sa.column, values)).insert().values(values))
+        return connection.scalar(sa.select(sa.func.max(sa.column("id"))).select_from(sa.table(table)))
+
+    query = sa.text("SELECT * FROM elected_officer WHERE office_election_id = :id ORDER BY id")
+    by_person: dict[int, list[Any]] = {}
+    for officer in connection.execute(query, {"id": former.id}):
+        by_person.setdefault(officer.person_id, []).append(officer)
+    changes = json.loads(former.mandate_changes or "{}")
+    bureau = "SELECT id FROM body WHERE kind = 'bureau' OR name = 'Bureau' ORDER BY kind <> 'bureau', id"
+    body_id = connection.scalar(sa.text(bureau)) or insert(
+        "body", kind="bureau", name="Bureau", position=0, is_by_admission=False
+    )
+    copied = (
+        "meeting_id",
+        "agenda_item_id",
+        "is_by_board",
+        "is_accepted",
+        "for_count",
+        "against_count",
+        "abstention_count",
+    )
+    election_id = insert(
+        "election",
+        **{name: getattr(former, name) for name in copied},
+        body_id=body_id,
+        title=former.title or "Élection du bureau",
+        seats=len(by_person),
+        kind="several",
+        rounds=2,
+        tie_break="oldest",
+        is_secret=False,
+        is_closed=True,
+        stated=json.dumps({"at": None, "empty_boxes": [], "is_unanimous": bool(former.is_unanimous), "method": None}),
+        leaving_ids=json.dumps(changes.pop("leaving", [])),
+        mandate_changes=json.dumps(changes) if changes else None,
+        former_ids=json.dumps(
+            {"election": former.id, "officers": [row.id for rows in by_person.values() for row in rows]}
+        ),
+    )
+    for position, (person_id, rows) in enumerate(by_person.items()):
+        insert(
+            "candidate",
+            election_id=election_id,
+            person_id=person_id,
+            name=rows[0].name,
+            organisation="",
+            list_name="",
+            position=position,
+            statement="",
+            elected_in=1,
+            functions=json.dumps([row.function for row in rows]),
+            is_newcomer=rows[0].is_newcomer,
+        )

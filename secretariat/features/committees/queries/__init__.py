@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from datetime import date
-from typing import Any
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -16,6 +16,7 @@ from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
 from secretariat.features.committees.rules import (
     PROTOCOL_ORDER,
+    CommitteeKind,
     MandateFunction,
     do_periods_overlap,
     format_mandate_title,
@@ -34,12 +35,9 @@ _PLAIN_MEMBER_VALUES = ("membre", "oui", "x", "true")
 
 def load_committee_rows(session: Session, on: date) -> tuple[CommitteeRow, ...]:
     """Load all committees in display order, with the number of people in office on a date."""
-    periods_by_committee: dict[int, list[Any]] = {}
-    periods = select(Mandate.body_id, Mandate.starts_on, Mandate.planned_end_on, Mandate.ended_on)
-    for period in session.execute(periods):
-        periods_by_committee.setdefault(period.body_id, []).append(period)
+    mandates = load_mandate_rows(session, on)
     return tuple(
-        copy_fields(CommitteeRow, body, sitting_count=len(select_in_office(periods_by_committee.get(body.id, ()), on)))
+        copy_fields(CommitteeRow, body, sitting_count=len(select_seats(body, mandates, on)))
         for body in session.scalars(select(Committee).order_by(Committee.position, Committee.id))
     )
 
@@ -72,7 +70,31 @@ def load_mandate_rows(session: Session, on: date, body_id: int | None = None) ->
 
 def load_mandates_in_office(session: Session, body_id: int, on: date) -> tuple[MandateRow, ...]:
     """Load the mandates in office in a committee on a date, in order of rank."""
-    return tuple(select_in_office(load_mandate_rows(session, on, body_id), on))
+    return tuple(select_seats(session.get_one(Committee, body_id), load_mandate_rows(session, on), on))
+
+
+def select_seats(
+    body: Committee | CommitteeRow, mandates: Sequence[MandateRow], on: date, *, before_renewal: bool = False
+) -> list[MandateRow]:
+    """Select who sits on a committee on a date, from the mandates of all committees and in their order.
+
+    The bureau sits on the board unless the board's settings say otherwise. An office entered on the board belongs to
+    the bureau, unless somebody holds it there. Nobody gets a second seat in this way.
+    """
+    own = [row for row in mandates if row.body_id == body.id]
+    seats = select_in_office(own, on, before_renewal=before_renewal)
+    if body.kind is CommitteeKind.BOARD and body.includes_officers:
+        others = [row for row in mandates if row.body_kind is CommitteeKind.BUREAU]
+    elif body.kind is CommitteeKind.BUREAU:
+        taken = {MandateFunction.MEMBER, *(seat.function for seat in seats)}
+        others = [row for row in mandates if row.body_kind is CommitteeKind.BOARD and row.function not in taken]
+    else:
+        return seats
+    seated_ids = {seat.person_id for seat in seats}
+    in_office = select_in_office([*own, *others], on, before_renewal=before_renewal)
+    added = {row.person_id: row for row in in_office if row.person_id not in seated_ids}
+    seat_ids = {seat.id for seat in (*seats, *added.values())}
+    return [row for row in mandates if row.id in seat_ids]
 
 
 def find_overlapping_mandate(

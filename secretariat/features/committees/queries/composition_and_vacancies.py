@@ -16,7 +16,7 @@ from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_statute_rows
 from secretariat.features.association.rules import MeetingKind, Statutes, resolve_statutes
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees.queries import load_committee_rows, load_mandate_rows
+from secretariat.features.committees.queries import load_committee_rows, load_mandate_rows, select_seats
 from secretariat.features.committees.rows import (
     CommitteeDetail,
     CommitteeRow,
@@ -59,7 +59,7 @@ def build_committee_warnings(
     """
     seats = select_in_office(mandates, on)
     return (
-        *_check_size(body, len(seats)),
+        *_check_size(body, body.sitting_count),
         *_check_signing_powers(seats),
         *_check_seat_limits(seats, statutes, groups or {}),
         *_check_end_dates(body, mandates, seats, on=on, assembly_on=assembly_on),
@@ -144,7 +144,7 @@ def _check_end_dates(
                 mandate_id=mandate.id,
             )
     for mandate in seats:
-        if mandate.last_on is None and (body.term_months is not None or body.kind in GOVERNING_KINDS):
+        if mandate.last_on is None and body.term_months is not None:
             if mandate.origin is not MandateOrigin.BY_RIGHT and mandate.starts_on != SINCE_ALWAYS:
                 yield CommitteeWarning(
                     kind=CommitteeWarningKind.NO_END,
@@ -226,7 +226,8 @@ def load_committee_details(session: Session, on: date, assembly_on: date | None)
     """
     rules = load_statute_rows(session)
     mandates_by_committee: dict[int, list[MandateRow]] = {}
-    for mandate in load_mandate_rows(session, on):
+    all_mandates = load_mandate_rows(session, on)
+    for mandate in all_mandates:
         mandates_by_committee.setdefault(mandate.body_id, []).append(mandate)
     committees = [
         committee for committee in load_committee_rows(session, on) if committee.kind is not CommitteeKind.ASSEMBLY
@@ -244,7 +245,7 @@ def load_committee_details(session: Session, on: date, assembly_on: date | None)
     details = []
     for body in committees:
         mandates = mandates_by_committee.get(body.id, [])
-        seats = tuple(select_in_office(mandates, on))
+        seats = tuple(select_seats(body, all_mandates, on))
         # The assembly elects the board; other committees renew themselves.
         ending = tuple(row for row in seats if row.last_on is not None and row.last_on <= until)
         details.append(

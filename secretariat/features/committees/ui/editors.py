@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import N_, _, pgettext
@@ -201,6 +201,9 @@ class CommitteeEditor(RecordEditor):
         form.add("min_seats", _("Minimum members"), CountEdit(), 6)
         form.add("term_months", _("Term in months"), CountEdit(), 6, help=_("36 for three years"))
         form.add("lots", _("Renewal groups"), CountEdit(), 6, help=_("3 to renew by thirds"))
+        self.officers = form.add(
+            "includes_officers", _("Executive committee"), QCheckBox(_("The officers sit on the board"))
+        )
         self.joining = form.add(
             "is_by_admission",
             _("Who may join"),
@@ -220,7 +223,11 @@ class CommitteeEditor(RecordEditor):
         """Open the form for a committee, or for a new one if None."""
         self._committee = body
         self.delete_button.setVisible(body is not None)
-        values = dict.fromkeys(self.form.fields) | {"kind": self._default_kind, "is_by_admission": False}
+        values = dict.fromkeys(self.form.fields) | {
+            "kind": self._default_kind,
+            "is_by_admission": False,
+            "includes_officers": True,
+        }
         if body is not None:
             values = {key: getattr(body, key) for key in self.form.fields}
         name = f"body:{body.id}" if body else f"body:new:{self._default_kind}"
@@ -230,7 +237,8 @@ class CommitteeEditor(RecordEditor):
         self._on_kind_changed()
 
     def _on_kind_changed(self) -> None:
-        """Show the joining option only for committees that members can join."""
+        """Show only the options that apply to the kind of committee."""
+        self.officers.setVisible(self.form.value("kind") is CommitteeKind.BOARD)
         self.joining.setVisible(self.form.value("kind") in JOINABLE_KINDS)
 
     def _build_command(self, values: dict[str, Any]) -> SaveCommittee:

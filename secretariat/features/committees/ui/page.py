@@ -102,16 +102,24 @@ class CommitteeOverviewPage(QWidget):
             self._cards.add(40, EmptyState("people", _("Who are the officers?"), text, [name_officers]), None)
             return
         pending = [declaration for declaration in data.declarations if declaration.declared_on is None]
-        for declaration in pending[:1]:
-            self._cards.add(self._build_pending_declaration(declaration))
+        if pending:
+            self._cards.add(self._build_pending_declaration(pending[-1], pending[0]))
+        bureaus = [detail for detail in data.details if detail.body.kind is CommitteeKind.BUREAU]
+        officer_ids = {seat.person_id for detail in bureaus for seat in detail.seats}
+        for detail in bureaus:
+            self._cards.add(self._build_committee_card(detail, set()))
         for detail in data.details:
-            self._cards.add(self._build_committee_card(detail))
+            if detail not in bureaus:
+                self._cards.add(
+                    self._build_committee_card(detail, officer_ids if detail.body.includes_officers else set())
+                )
         done = next((declaration for declaration in data.declarations if declaration.declared_on is not None), None)
         if not pending:
             self._cards.add(self._build_last_declaration(done, data.today))
         self._cards.add(None)
 
-    def _build_pending_declaration(self, change: DeclarationRow) -> QWidget:
+    def _build_pending_declaration(self, change: DeclarationRow, latest: DeclarationRow) -> QWidget:
+        """Give the deadline of the oldest undeclared change. Declaring the ``latest`` one covers them all."""
         left = (
             _("The deadline has passed. Declare this change as soon as possible.")
             if change.is_late
@@ -133,10 +141,10 @@ class CommitteeOverviewPage(QWidget):
             " ".join(part for part in (left, moved) if part),
         )
         strip.add_action(
-            button(_("List of officers"), icon="printer", on=lambda: self.list_requested.emit(change.changed_on))
+            button(_("List of officers"), icon="printer", on=lambda: self.list_requested.emit(latest.changed_on))
         )
         strip.add_action(
-            button(_("Mark as declared"), on=lambda: self.declared.emit(change), needs=Permission.SECRETARIAT)
+            button(_("Mark as declared"), on=lambda: self.declared.emit(latest), needs=Permission.SECRETARIAT)
         )
         return strip
 
@@ -156,7 +164,7 @@ class CommitteeOverviewPage(QWidget):
         print_list = button(_("List of officers"), "link", on=lambda: self.list_requested.emit(changed_on))
         return wrap_layout(row(label(text, "muted", wrap=True), print_list, None))
 
-    def _build_committee_card(self, detail: CommitteeDetail) -> CardPanel:
+    def _build_committee_card(self, detail: CommitteeDetail, shown_ids: set[int]) -> CardPanel:
         body = detail.body
         card = CardPanel(margins=(16, 10, 16, 12), spacing=6)
         count = len(detail.seats)
@@ -181,9 +189,12 @@ class CommitteeOverviewPage(QWidget):
             card.add(self._build_warning(warning))
         if body.kind in GOVERNING_KINDS and detail.to_fill_count:
             card.add(label(_format_seats_to_fill(detail), "small", wrap=True))
-        if detail.seats:
-            card.add(self._build_seats_grid(detail.seats))
-        else:
+        seats = [seat for seat in detail.seats if seat.person_id not in shown_ids]
+        if len(seats) < count:
+            card.add(label(_("The officers sit on the board"), "muted"))
+        if seats:
+            card.add(self._build_seats_grid(seats))
+        elif not count:
             card.add(label(_("No members in this committee yet"), "muted"))
         return card
 

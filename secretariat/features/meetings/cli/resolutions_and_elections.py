@@ -10,13 +10,13 @@ from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_table
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.text_normalization import is_same_name
-from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.cli.assembly_proxies_and_decisions import parse_resolution_numbers
-from secretariat.features.meetings.offices.commands import SaveOfficeElection
-from secretariat.features.meetings.offices.text import format_office_election
+from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.enums import ElectionKind
+from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 
 _OFFICES = tuple(office for office in MandateFunction if office is not MandateFunction.LEADER)
 
@@ -55,47 +55,57 @@ def add_commands(commands: Any) -> None:
     add_command(actions, "remove", remove_offices, _("remove the election and restore the mandates"))
 
 
+def _load_office_elections(context: CommandContext, meeting_id: int) -> list[ElectionRow]:
+    bureau_ids = {body.id for body in context.app.committees.committees() if body.kind is CommitteeKind.BUREAU}
+    return [row for row in context.app.voting.elections(meeting_id) if row.stated and row.body_id in bureau_ids]
+
+
 def list_offices(context: CommandContext, arguments: Any) -> None:
-    elections = context.app.office_elections.elections(context.app.meetings.find(arguments.reference))
+    meeting_id = context.app.meetings.find(arguments.reference)
     if arguments.json:
-        echo_json([asdict(election) for election in elections])
+        echo_json([asdict(election) for election in context.app.voting.elections(meeting_id) if election.stated])
         return
-    for election in elections:
-        echo(format_office_election(election))
+    for statement in context.app.minutes.election_statements(meeting_id).values():
+        echo(statement)
 
 
 def elect_officers(context: CommandContext, arguments: Any) -> None:
     """Record a meeting's election to offices, in place of its first one if there is any."""
-    meeting_id, service = context.app.meetings.find(arguments.reference), context.app.office_elections
-    choices = service.choices(meeting_id)
+    meeting_id = context.app.meetings.find(arguments.reference)
+    people = context.app.committees.person_choices()
 
     def find_person(name: str) -> int:
-        person_ids = {person.person_id for person in choices.people if is_same_name(person.name, name)}
+        person_ids = {person.person_id for person in people if is_same_name(person.name, name)}
         if len(person_ids) != 1:
             raise UserError(N_("“{name}” matches nobody or several people. Give the first and last name."), name=name)
         return person_ids.pop()
 
-    command = SaveOfficeElection(
+    offices: dict[int, list[MandateFunction]] = {}
+    for office in _OFFICES:
+        for name in getattr(arguments, office.value):
+            offices.setdefault(find_person(name), []).append(office)
+    command = TypeUpElection(
         meeting_id=meeting_id,
-        id=choices.elections[0].id if choices.elections else None,
-        officers=tuple((office, find_person(name)) for office in _OFFICES for name in getattr(arguments, office.value)),
+        body_id=CommitteeKind.BUREAU,
+        election_id=next((row.id for row in _load_office_elections(context, meeting_id)), None),
+        candidates=tuple(StatedCandidate(person=person_id, offices=tuple(won)) for person_id, won in offices.items()),
         is_by_board=arguments.by_board,
-        is_unanimous=arguments.unanimous,
+        stated=StatedResult(is_unanimous=arguments.unanimous),
         for_count=arguments.for_count,
         against_count=arguments.against_count,
         abstention_count=arguments.abstention_count,
         is_accepted=arguments.accepted,
     )
-    service.save(command)
-    echo(format_office_election(service.elections(meeting_id)[0]))
+    election_id = context.app.minutes.type_up_election(command)
+    echo(context.app.minutes.election_statements(meeting_id)[election_id])
 
 
 def remove_offices(context: CommandContext, arguments: Any) -> None:
     """Remove a meeting's latest election to offices."""
-    elections = context.app.office_elections.elections(context.app.meetings.find(arguments.reference))
+    elections = _load_office_elections(context, context.app.meetings.find(arguments.reference))
     if not elections:
         raise UserError(N_("No officer was elected at this meeting."))
-    context.app.office_elections.remove(elections[-1].id)
+    context.app.minutes.drop_result(elections[-1].meeting_id, None, election_id=elections[-1].id)
     echo(_("Election of officers removed"))
 
 

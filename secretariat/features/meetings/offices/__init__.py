@@ -1,1 +1,1 @@
-"""Record elections to offices: president, treasurer, secretary and the other officers."""
+"""Record the result of an election, and give its winners their seats and offices."""

@@ -1,76 +1,234 @@
-"""Keep the mandates in step with the elections to offices."""
+"""Keep the mandates in step with the elections, whether these were counted live or entered as a result."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from datetime import date
+from functools import partial
+from typing import Any
 
 from sqlalchemy import select
 
-from secretariat.db.statement_cache import find_record_by, load_records_by
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees.models import Mandate
-from secretariat.features.committees.officer_changes import seat_officers, unseat_officers
-from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.officer_changes import (
+    CommitteeRenewal,
+    ElectedPerson,
+    seat_officers,
+    unseat_officers,
+)
+from secretariat.features.committees.queries import load_committee_mandates
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.offices.models import ElectedOfficer, OfficeElection
 from secretariat.features.meetings.rules import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.voting.models import Candidate, Election
+from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
+from secretariat.features.members.queries import resolve_merged_party_id
 
 _NEW_MANDATE = (Mandate.__tablename__, "insert")
 
 
-@contextmanager
-def reapply_office_elections(unit: WriteUnit, since: date) -> Iterator[None]:
-    """Reverse the elections to offices held from ``since`` on, run the block, then apply them again in date order.
+class CandidatePersonRequiredError(UserError):
+    """Raised when an elected candidate has no person to hold the seat."""
 
-    The mandates then do not depend on the order in which facts were typed. Signed meetings are left as they are.
+
+class SeatNotAllowedError(UserError):
+    """Raised when a winner already has a mandate, or the organisation has reached its seat limit."""
+
+
+@contextmanager
+def reapply_elections(unit: WriteUnit, since: date) -> Iterator[None]:
+    """Take back the offices won from ``since`` on, run the block, then apply the closed elections in date order.
+
+    The offices then do not depend on the order in which facts were typed. Finished minutes are left as they are.
     """
     query = (
-        select(OfficeElection, Meeting)
-        .join(Meeting, Meeting.id == OfficeElection.meeting_id)
-        .where(Meeting.held_on >= since, Meeting.minutes_state.not_in(LOCKED_MINUTES))
-        .order_by(Meeting.held_on, OfficeElection.id)
+        select(Election, Meeting)
+        .join(Meeting, Meeting.id == Election.meeting_id)
+        .where(Election.is_closed, Meeting.held_on >= since, Meeting.minutes_state.not_in(LOCKED_MINUTES))
+        .order_by(Meeting.held_on, Election.id)
     )
-    if unit.session.info.get("reapplies_offices"):  # An enclosing block applies them at its end.
-        yield
-        return
-    applied = [(changes["day"], row.id, row) for row in unit.session.scalars(query) if (changes := row.applied_changes)]
-    for _day, _id, election in sorted(applied, reverse=True):
-        unseat_officers(unit, election.mandate_changes or {})
-        election.mandate_changes = {"leaving": sorted(election.leaving_ids)}
-    unit.session.info["reapplies_offices"] = True
-    try:
-        yield
-    finally:
-        del unit.session.info["reapplies_offices"]
+    applied = [(row.mandate_changes["day"], row.id, row) for row in unit.session.scalars(query) if row.mandate_changes]
+    edits = {election_id: _reverse(unit, election) for _day, election_id, election in sorted(applied, reverse=True)}
+    yield
     for election, meeting in unit.session.execute(query.where(Meeting.state != MeetingState.CANCELLED)).all():
-        officers = load_records_by(unit.session, ElectedOfficer.office_election_id, election.id)
-        elected: dict[int, list[MandateFunction]] = {}
-        for officer in officers:
-            elected.setdefault(officer.person_id, []).append(officer.function)
-        newcomer_ids = {officer.person_id for officer in officers if officer.is_newcomer}
-        leaving_ids = sorted(election.leaving_ids)
-        changes = seat_officers(unit, meeting.held_on, elected, newcomer_ids=newcomer_ids, leaving_ids=leaving_ids)
-        election.mandate_changes = changes | {"leaving": leaving_ids}
+        _apply(unit, meeting, election, edits.get(election.id, {}))
     unit.session.flush()
 
 
-def delete_office_elections(unit: WriteUnit, meeting: Meeting, elections: Sequence[OfficeElection]) -> None:
-    """Delete elections of an unsigned meeting, and give the offices back to their former holders."""
-    with reapply_office_elections(unit, meeting.held_on):
-        for election in elections:
-            delete_elected_officers(unit, election)
-            unit.delete(election)
+# The values to keep, such as a resignation, by (committee id, person id).
+_LaterEdits = dict[tuple[int, int], dict[str, Any]]
 
 
-def delete_elected_officers(unit: WriteUnit, election: OfficeElection) -> None:
-    for officer in load_records_by(unit.session, ElectedOfficer.office_election_id, election.id):
-        unit.delete(officer)
+def _reverse(unit: WriteUnit, election: Election) -> _LaterEdits:
+    """Take back the offices of an election, and return what was entered on their mandates since."""
+    changes = election.mandate_changes or {}
+    meeting = unit.get(Meeting, election.meeting_id)
+    edits: _LaterEdits = {}
+    for mandate in unit.session.scalars(select(Mandate).where(Mandate.id.in_(changes["added"]))).all():
+        values: dict[str, Any] = {"signature": mandate.signature} if mandate.signature else {}
+        if mandate.ended_on and mandate.ended_on > meeting.held_on:
+            values |= {"ended_on": mandate.ended_on, "end_reason": mandate.end_reason}
+        edits[mandate.body_id, mandate.person_id] = values
+    candidates = election_queries.load_candidates(unit.session, election.id)
+    for candidate in candidates:
+        if candidate.mandate_id in changes["added"]:
+            candidate.mandate_id = None
+    unseat_officers(unit, changes)
+    if _is_outdated(election, meeting):
+        for candidate in candidates:
+            take_back_seat(unit, candidate)
+    election.mandate_changes = None
+    return edits
 
 
-def sync_office_elections(unit: WriteUnit) -> None:
+def _apply(unit: WriteUnit, meeting: Meeting, election: Election, edits: _LaterEdits) -> None:
+    body = unit.get(Committee, election.body_id)
+    resolve = partial(resolve_merged_party_id, unit.session)
+    candidates = election_queries.load_candidates(unit.session, election.id)
+    winners = {resolve(row.person_id): row for row in candidates if row.person_id and keeps_seat(row)}
+    if body.kind is not CommitteeKind.BUREAU:  # A seat in the bureau comes and goes with its office.
+        _grant_seats(unit, meeting, election, winners)
+    renewal = CommitteeRenewal(
+        body=body,
+        day=meeting.held_on,
+        ends_on=election_queries.compute_mandate_end(election, meeting, body),
+        lot=election.lot,
+        elected={person_id: copy_fields(ElectedPerson, candidate) for person_id, candidate in winners.items()},
+        leaving_ids=[resolve(person_id) for person_id in election.leaving_ids or ()],
+        staying_ids=[resolve(person_id) for person_id in election.staying_ids or ()],
+    )
+    election.mandate_changes = seat_officers(unit, renewal)
+    for mandate_id in election.mandate_changes["added"]:
+        mandate = unit.get(Mandate, mandate_id)
+        for name, value in edits.get((mandate.body_id, mandate.person_id), {}).items():
+            setattr(mandate, name, value)
+        winner = winners.get(mandate.person_id)
+        if winner is not None and winner.mandate_id is None and mandate.body_id == body.id:
+            winner.mandate_id = mandate_id
+
+
+def _grant_seats(unit: WriteUnit, meeting: Meeting, election: Election, winners: Mapping[int, Candidate]) -> None:
+    """Seat the winners who have no mandate from this election yet. A re-election renews the mandate and its office."""
+    body = unit.get(Committee, election.body_id)
+    waiting = {person_id: candidate for person_id, candidate in winners.items() if candidate.mandate_id is None}
+    renewed = {}
+    for mandate in load_committee_mandates(unit.session, body.id):
+        if mandate.person_id in waiting and election_queries.is_outgoing(mandate, meeting.held_on):
+            mandate.ended_on = meeting.held_on
+            renewed[mandate.person_id] = {
+                "function": mandate.function,
+                "title": mandate.title,
+                "signature": mandate.signature,
+            }
+    for person_id, candidate in waiting.items():
+        mandate = Mandate(
+            body_id=body.id,
+            person_id=person_id,
+            organisation_id=candidate.organisation_id,
+            starts_on=meeting.held_on,
+            planned_end_on=election_queries.compute_mandate_end(election, meeting, body),
+            lot=election.lot,
+            **renewed.get(person_id, {}),
+        )
+        candidate.mandate_id = unit.add(mandate).id
+
+
+def check_seats_allowed(unit: WriteUnit, meeting: Meeting, election: Election) -> None:
+    """Check that the new winners have no mandate in the way, and that their organisations keep within the limit."""
+    session = unit.session
+    body = unit.get(Committee, election.body_id)
+    winners = [row for row in election_queries.load_candidates(session, election.id) if keeps_seat(row)]
+    conflicts = election_queries.find_conflicting_mandates(session, meeting, election)
+    if body.kind is CommitteeKind.BUREAU and election.stated is not None:
+        conflicts = {}  # An office typed up late ends where the next one starts.
+    limit = association_queries.load_statutes_on(session, MeetingKind.BOARD, meeting.held_on).seats_per_organisation
+    waiting = [row for row in winners if row.mandate_id is None]
+    freed_ids = {*(election.leaving_ids or ()), *(row.person_id for row in waiting)}
+    organisation_ids = election_queries.load_seated_organisation_ids(session, body.id, meeting.held_on, freed_ids)
+    for candidate in waiting:
+        if candidate.person_id is None:
+            raise CandidatePersonRequiredError(
+                N_(
+                    "{name} is elected, but a seat must be held by a person. Name that person, or withdraw the "
+                    "candidacy."
+                ),
+                name=candidate.name,
+            )
+        if reason := conflicts.get(candidate.person_id):
+            raise SeatNotAllowedError(
+                N_("In “{body}”, {person} {reason}."),
+                body=body.name,
+                person=candidate.name,
+                reason=format_reasons((reason,)),
+            )
+        if (
+            candidate.organisation_id
+            and limit is not None
+            and organisation_ids.count(candidate.organisation_id) >= limit
+        ):
+            raise SeatNotAllowedError(
+                N_(
+                    "{organisation} already has the maximum number of seats ({limit}). Withdraw the candidacy of "
+                    "{person}."
+                ),
+                organisation=candidate.organisation or candidate.name,
+                limit=limit,
+                person=candidate.name,
+            )
+        organisation_ids.append(candidate.organisation_id)
+
+
+def take_back_seat(unit: WriteUnit, candidate: Candidate) -> None:
+    """Delete the mandate that an election granted, and resume the one that it renewed."""
+    if candidate.mandate_id is None:
+        return
+    mandate = unit.get(Mandate, candidate.mandate_id)
+    candidate.mandate_id = None
+    for other in load_committee_mandates(unit.session, mandate.body_id):
+        if other.person_id == mandate.person_id and other.ended_on == mandate.starts_on and not other.end_reason:
+            is_within_term = mandate.ended_on and mandate.ended_on < (other.planned_end_on or date.max)
+            other.ended_on = mandate.ended_on if is_within_term else None
+        if other.replaces_id == mandate.id:
+            other.replaces_id = None
+    unit.session.flush()
+    unit.delete(mandate)
+
+
+def set_term(unit: WriteUnit, election: Election, ends_on: date | None, *, ends_at_next_assembly: bool = False) -> None:
+    """Change when the mandates of an election end. Call it inside :func:`reapply_elections`."""
+    meeting = unit.get(Meeting, election.meeting_id)
+    if (ends_on, ends_at_next_assembly) == (election.mandate_ends_on, election.ends_at_next_assembly):
+        return
+    if ends_on is not None and ends_on <= meeting.held_on:
+        raise ValidationError({"ends_on": UserError(N_("Mandates must end after the meeting. Enter a later date."))})
+    election.mandate_ends_on = ends_on
+    election.ends_at_next_assembly = ends_at_next_assembly
+    end = election_queries.compute_mandate_end(election, meeting, unit.get(Committee, election.body_id))
+    for candidate in election_queries.load_candidates(unit.session, election.id):
+        if candidate.mandate_id is not None:
+            unit.get(Mandate, candidate.mandate_id).planned_end_on = end
+
+
+def _is_outdated(election: Election, meeting: Meeting) -> bool:
+    """Return whether a meeting was moved or cancelled since its election was applied."""
+    changes = election.mandate_changes
+    return changes is not None and (
+        meeting.state is MeetingState.CANCELLED or changes["day"] != meeting.held_on.isoformat()
+    )
+
+
+def sync_elections(unit: WriteUnit) -> None:
     """Apply elections again after their meeting was moved or cancelled, or the former officers were entered."""
     if unit.kind != "do":
         return
@@ -78,13 +236,11 @@ def sync_office_elections(unit: WriteUnit) -> None:
     if entered and unit.session.scalar(
         select(Mandate.id).where(Mandate.id.in_(entered), Mandate.starts_on == SINCE_ALWAYS).limit(1)
     ):
-        with reapply_office_elections(unit, SINCE_ALWAYS):
+        with reapply_elections(unit, SINCE_ALWAYS):
             pass
     for meeting_id in unit.find_changed_rows(Meeting, "held_on", "state"):
-        if (election := find_record_by(unit.session, OfficeElection.meeting_id, meeting_id)) is None:
-            continue
-        meeting, changes = unit.get(Meeting, meeting_id), election.applied_changes
-        applied_on = date.fromisoformat(changes["day"]) if changes else None
-        if applied_on != (None if meeting.state is MeetingState.CANCELLED else meeting.held_on):
-            with reapply_office_elections(unit, min(meeting.held_on, applied_on or date.max)):
-                pass
+        for election in load_records_by(unit.session, Election.meeting_id, meeting_id):
+            meeting = unit.get(Meeting, meeting_id)
+            if election.mandate_changes and _is_outdated(election, meeting):
+                with reapply_elections(unit, min(meeting.held_on, date.fromisoformat(election.mandate_changes["day"]))):
+                    pass

@@ -1,93 +1,196 @@
-"""Load the elections to offices of a meeting, and what their form proposes."""
+"""Load what the election dialog proposes, and the sentences that state a result."""
 
 from __future__ import annotations
 
-from datetime import date
+from dataclasses import replace
+from datetime import date, timedelta
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees.queries import load_mandate_rows, load_person_choices
-from secretariat.features.committees.rules import GOVERNING_KINDS, CommitteeKind, MandateFunction, list_held_offices
-from secretariat.features.meetings.minutes.rules.names_and_numbers import format_deciding_committee
-from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.offices.models import ElectedOfficer, OfficeElection
-from secretariat.features.meetings.offices.rows import ElectedOfficerRow, OfficeElectionChoices, OfficeElectionRow
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.queries import has_mandates, load_mandate_rows, load_person_choices, select_seats
+from secretariat.features.committees.rules import (
+    GOVERNING_KINDS,
+    MAX_GAP,
+    PROTOCOL_ORDER,
+    CommitteeKind,
+    MandateFunction,
+    list_held_offices,
+)
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
+from secretariat.features.meetings.minutes.rules.names_and_numbers import (
+    build_formatted_name,
+    format_deciding_committee,
+)
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices, SittingMember
+from secretariat.features.meetings.offices.text import (
+    format_elected_to,
+    format_election_statement,
+    format_winner,
+    is_board_election_title,
+    is_office_election_title,
+)
 from secretariat.features.meetings.voting.models import Candidate, Election
+from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.members.models import Party
 
 
-def load_office_elections(session: Session, meeting_id: int) -> tuple[OfficeElectionRow, ...]:
-    """Load a meeting's elections to offices, in the order in which they were recorded."""
-    rows = []
-    for election in load_records_by(session, OfficeElection.meeting_id, meeting_id):
-        kind = MeetingKind.BOARD if election.is_by_board else session.get_one(Meeting, meeting_id).kind
-        officers = load_elected_officers(session, election.id)
-        elected_by = format_deciding_committee(kind, "")
-        rows.append(
-            copy_fields(
-                OfficeElectionRow, election, elected_by=elected_by, officers=officers, leaving_ids=election.leaving_ids
+def load_sitting_members(session: Session, body: Committee, day: date) -> tuple[SittingMember, ...]:
+    """Load who sat on a committee on the eve of a date, including those whose term ran out while awaiting it."""
+    eve = day - timedelta(days=1)
+    mandates = [row for row in load_mandate_rows(session, eve) if row.starts_on < day]
+    latest = {(row.body_id, row.person_id): row.id for row in sorted(mandates, key=lambda row: row.starts_on)}
+    ends = {row.id: row.planned_end_on or date.max for row in mandates}
+    running = [
+        replace(row, planned_end_on=None)
+        for row in mandates
+        if latest[row.body_id, row.person_id] == row.id
+        and (row.ended_on or day) >= day
+        and ends[row.id] >= day - MAX_GAP
+    ]
+    officers = {
+        row.person_id: row
+        for row in running
+        if row.body_kind is CommitteeKind.BUREAU and row.function is not MandateFunction.MEMBER
+    }
+    members = []
+    for seat in select_seats(body, running, eve):
+        held = officers.get(seat.person_id, seat) if body.kind in GOVERNING_KINDS else seat
+        offices = list_held_offices(held.function, held.given_title)
+        members.append(
+            SittingMember(
+                person_id=seat.person_id,
+                organisation_id=seat.organisation_id,
+                name=seat.person,
+                offices=offices,
+                title=held.title if offices else held.given_title,
+                is_undated=held.starts_on == SINCE_ALWAYS,
+                is_expired=ends[seat.id] <= day,
             )
         )
-    return tuple(rows)
+    return tuple(members)
 
 
-def load_elected_officers(session: Session, election_id: int) -> tuple[ElectedOfficerRow, ...]:
-    """Load the people elected, each once, in order of rank."""
-    records_by_person: dict[int, list[ElectedOfficer]] = {}
-    for record in load_records_by(session, ElectedOfficer.office_election_id, election_id):
-        records_by_person.setdefault(record.person_id, []).append(record)
-    return tuple(
-        copy_fields(
-            ElectedOfficerRow,
-            records[0],
-            civility=session.get_one(Party, person_id).civility,
-            offices=tuple(record.function for record in records),
-        )
-        for person_id, records in records_by_person.items()
-    )
-
-
-def load_office_election_choices(session: Session, meeting_id: int) -> OfficeElectionChoices:
+def load_election_choices(
+    session: Session, meeting_id: int, item_id: int | None, election_id: int | None
+) -> ElectionChoices:
     meeting = session.get_one(Meeting, meeting_id)
-    day = meeting.held_on
-    winners = select(Candidate.person_id).join(Election).join(Meeting, Meeting.id == Election.meeting_id)
-    winner_ids = set(session.scalars(winners.where(Meeting.held_on == day, Candidate.mandate_id.is_not(None))))
-    all_mandates = load_mandate_rows(session, day)
-    mandates = [row for row in all_mandates if row.is_sitting and row.body_kind in GOVERNING_KINDS]
-    sitting_ids = {mandate.person_id for mandate in mandates}
-    people = sorted(
-        load_person_choices(session),
-        key=lambda person: (person.person_id not in winner_ids, person.person_id not in sitting_ids),
-    )
-    ended_ids = {
-        update[0]
-        for election in load_records_by(session, OfficeElection.meeting_id, meeting_id)
-        for update in (election.mandate_changes or {}).get("updated", ())
-    }
-    plain_members = {
-        row.person_id: row.person
-        for row in all_mandates
-        if (row.body_kind, row.function) == (CommitteeKind.BUREAU, MandateFunction.MEMBER)
-        and row.starts_on < day
-        and (row.id in ended_ids or (row.ended_on or row.planned_end_on or date.max) > day)
-    }
-    return OfficeElectionChoices(
-        plain_members=tuple(plain_members.items()),
+    title = session.get_one(MeetingAgendaItem, item_id).title if item_id else ""
+    query = select(Committee).where(Committee.kind != CommitteeKind.ASSEMBLY).order_by(Committee.position, Committee.id)
+    committees = list(session.scalars(query))
+    has_board = any(body.kind is CommitteeKind.BOARD and has_mandates(session, body.id) for body in committees)
+    for kind in GOVERNING_KINDS - {body.kind for body in committees}:
+        committees.append(Committee(kind=kind, name=_(kind.label), includes_officers=True))
+    elects_board = is_board_election_title(title) or (has_board and not is_office_election_title(title))
+    likeliest = CommitteeKind.BOARD if elects_board and meeting.kind in ASSEMBLIES else CommitteeKind.BUREAU
+    committees.sort(key=lambda body: (body.kind is not likeliest, body.kind not in GOVERNING_KINDS))
+    if meeting.kind is MeetingKind.COMMISSION:
+        committees.sort(key=lambda body: body.id != meeting.body_id)
+    election = None
+    if election_id is not None:
+        election = election_queries.load_election_row(session, session.get_one(Election, election_id), meeting.held_on)
+        committees.sort(key=lambda body: body.id != election.body_id)
+    return ElectionChoices(
+        meeting_id=meeting_id,
+        item_id=item_id,
+        title=election.title if election else title,
         is_assembly=meeting.kind in ASSEMBLIES,
-        elections=load_office_elections(session, meeting_id),
-        people=tuple(people),
-        just_elected=tuple(
-            {person.person_id: person.name for person in people if person.person_id in winner_ids}.values()
+        has_board=has_board,
+        election=election,
+        bodies=tuple(
+            ElectableBody(
+                key=body.id or body.kind,
+                kind=body.kind,
+                name=body.name,
+                members=load_sitting_members(session, body, meeting.held_on) if body.kind in GOVERNING_KINDS else (),
+            )
+            for body in committees
         ),
-        undated_offices=frozenset(
-            (office, mandate.person_id)
-            for mandate in mandates
-            if mandate.starts_on == SINCE_ALWAYS
-            for office in list_held_offices(mandate.function, mandate.given_title)
-        ),
+        people=load_person_choices(session),
     )
+
+
+def build_election_key(election: Election) -> str:
+    """Return the key under which the minutes refer to an election."""
+    if election.former_ids:
+        return build_entry_key(MinutesEntryKind.OFFICES, election.former_ids["election"])
+    return build_entry_key(MinutesEntryKind.ELECTION, election.id)
+
+
+def load_election_statements(session: Session, meeting_id: int) -> dict[int, str]:
+    """State in plain text each election of a meeting that was entered as a result, by id."""
+    return {
+        election.id: " ".join(filter(None, (load_statement(session, election), load_remarks(session, election))))
+        for election in load_records_by(session, Election.meeting_id, meeting_id)
+        if election.stated is not None
+    }
+
+
+def load_statement(session: Session, election: Election) -> str:
+    """State who elects whom, and by what vote: « Le bureau élit Mme Allain comme présidente, à l’unanimité. »"""
+    winners = _load_winners(session, election)
+    if not winners:
+        return ""
+    body = session.get_one(Committee, election.body_id)
+    kind = MeetingKind.BOARD if election.is_by_board else session.get_one(Meeting, election.meeting_id).kind
+    is_implied = body.kind is CommitteeKind.BUREAU and all(row.offices or row.title for row, _text in winners)
+    return format_election_statement(
+        voters=format_deciding_committee(kind, ""),
+        elected_to="" if is_implied else format_elected_to(body.kind, body.name),
+        reelected=[text for row, text in winners if row.is_reelected],
+        elected=[text for row, text in winners if not row.is_reelected],
+        counts=(election.for_count, election.against_count, election.abstention_count),
+        is_unanimous=bool(election.stated and election.stated["is_unanimous"]),
+    )
+
+
+def load_remarks(session: Session, election: Election) -> str:
+    """State what was entered beside the vote: offices after a live count, acceptance, term and departures."""
+    if election.leaving_ids is None:
+        return ""
+    winners = _load_winners(session, election)
+    sentences = []
+    if election.stated is None and (officers := [text for row, text in winners if row.offices or row.title]):
+        sentences.append(_("The offices are given to {names}.", names=format_list(officers)))
+    if winners and election.is_accepted and election.stated is not None:
+        sentences.append(
+            ngettext("The person elected accepts the office.", "The people elected accept their offices.", len(winners))
+        )
+    if winners and election.ends_at_next_assembly:
+        sentences.append(
+            ngettext(
+                "The mandate runs until the next assembly.", "The mandates run until the next assembly.", len(winners)
+            )
+        )
+    leaving = session.scalars(select(Party).where(Party.id.in_(election.leaving_ids)).order_by(Party.sort_key))
+    names = [build_formatted_name(person.name, person.civility).text for person in leaving]
+    if names and not election.former_ids:
+        sentences.append(
+            ngettext("{names} leaves office.", "{names} leave office.", len(names), names=format_list(names))
+        )
+    return " ".join(sentences)
+
+
+def _load_winners(session: Session, election: Election) -> list[tuple[Candidate, str]]:
+    """Load the winners by rank, then by family name, each with the words that name the person and the office."""
+    winners = sorted(
+        filter(keeps_seat, election_queries.load_candidates(session, election.id)),
+        key=lambda row: PROTOCOL_ORDER[next(iter(row.offices), MandateFunction.MEMBER)],
+    )
+    return [
+        (
+            row,
+            format_winner(
+                row.name, session.get_one(Party, row.person_id).civility, row.organisation, row.offices, row.title
+            ),
+        )
+        for row in winners
+    ]

@@ -1,53 +1,46 @@
-"""Define the read-only data of elections to offices."""
+"""Define what the election dialog proposes."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 
 from secretariat.features.committees.rows import CommitteePersonChoice
-from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.meetings.voting.rows import ElectionRow
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ElectedOfficerRow:
-    """Describe an elected person, with the offices won in order of rank."""
+class SittingMember:
+    """Describe a person in office before a meeting. ``title`` is empty for a plain member."""
 
     person_id: int
+    organisation_id: int | None
     name: str
-    civility: str
     offices: tuple[MandateFunction, ...]
-    is_newcomer: bool
+    title: str
+    is_undated: bool  # entered as in office since always, perhaps after the meeting
+    is_expired: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class OfficeElectionRow:
-    """Describe an election to offices; ``elected_by`` names the body that voted, with its article."""
+class ElectableBody:
+    """Describe a committee to elect to; one that does not exist yet has its kind as ``key``."""
 
-    id: int
-    version: int
-    agenda_item_id: int | None
-    elected_by: str
-    officers: tuple[ElectedOfficerRow, ...]
-    is_by_board: bool
-    is_unanimous: bool
-    for_count: int | None
-    against_count: int | None
-    abstention_count: int | None
-    is_accepted: bool
-    leaving_ids: frozenset[int] = frozenset()
+    key: int | CommitteeKind
+    kind: CommitteeKind
+    name: str
+    members: tuple[SittingMember, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class OfficeElectionChoices:
-    """Hold what the form of an election to offices proposes.
+class ElectionChoices:
+    """Hold the election to correct, if any, and the committees, the likeliest first."""
 
-    ``people`` start with those ``just_elected`` to a seat, then those in office. ``undated_offices`` are the
-    ``(office, person id)`` pairs entered as held since always.
-    """
-
+    meeting_id: int
+    item_id: int | None
+    title: str
     is_assembly: bool
-    elections: tuple[OfficeElectionRow, ...]
+    has_board: bool
+    election: ElectionRow | None
+    bodies: tuple[ElectableBody, ...]
     people: tuple[CommitteePersonChoice, ...]
-    just_elected: tuple[str, ...]
-    undated_offices: frozenset[tuple[MandateFunction, int]]
-    plain_members: tuple[tuple[int, str], ...] = ()  # (person id, name) in the bureau before the meeting

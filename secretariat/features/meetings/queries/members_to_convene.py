@@ -9,21 +9,23 @@ from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.queries import load_mandate_rows, select_seats
 from secretariat.features.committees.rows import MandateRow
-from secretariat.features.committees.rules import select_in_office
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
 from secretariat.features.dues.queries.enrolments import joins_later_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import SENT_STATES
 from secretariat.features.meetings.models import Meeting, Roll, RollLine
-from secretariat.features.meetings.offices.models import OfficeElection
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.voting.models import Election
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules import State
 
+_COMMITTEE_KINDS = {MeetingKind.BOARD: CommitteeKind.BOARD, MeetingKind.BUREAU: CommitteeKind.BUREAU}
 # The kinds of meeting that elect each committee, most likely first.
 _RENEWED_BY = {MeetingKind.BOARD: (ASSEMBLIES,), MeetingKind.BUREAU: ({MeetingKind.BOARD}, ASSEMBLIES)}
 
@@ -34,18 +36,21 @@ def load_meeting_mandates(session: Session, meeting: Meeting) -> list[MandateRow
     If the committee is renewed later the same day, the outgoing mandates are returned.
     """
     day = meeting.held_on
-    mandates = load_mandate_rows(session, day, meeting.body_id)
-    mandates = _ignore_own_election(session, meeting, mandates) or mandates
-    is_renewed = any(mandate.starts_on == day for mandate in mandates)
-    return select_in_office(mandates, day, before_renewal=is_renewed and _precedes_renewal(session, meeting))
+    body = session.get(Committee, meeting.body_id or 0)
+    if body is None:  # It is created with its first meeting.
+        body = Committee(kind=_COMMITTEE_KINDS.get(meeting.kind), includes_officers=True)
+    mandates = load_mandate_rows(session, day)
+    before_renewal = any(mandate.starts_on == day for mandate in mandates) and _precedes_renewal(session, meeting)
+    voters = select_seats(body, _ignore_own_election(session, meeting, mandates), day, before_renewal=before_renewal)
+    return voters or select_seats(body, mandates, day)
 
 
 def _ignore_own_election(
     session: Session, meeting: Meeting, mandates: tuple[MandateRow, ...]
 ) -> tuple[MandateRow, ...]:
     """Return the mandates as they were before the meeting elected officers: those who voted stay on its list."""
-    query = select(OfficeElection).where(OfficeElection.meeting_id == meeting.id)
-    applied = [changes for election in session.scalars(query) if (changes := election.applied_changes)]
+    query = select(Election).where(Election.meeting_id == meeting.id)
+    applied = [changes for election in session.scalars(query) if (changes := election.mandate_changes)]
     added = {mandate_id for changes in applied for mandate_id in changes["added"]}
     ended = {update[0] for changes in applied for update in changes["updated"] if update[1] == "ended_on"}
     return tuple(

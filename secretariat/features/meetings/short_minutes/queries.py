@@ -23,8 +23,7 @@ from secretariat.features.meetings.live_meeting.rules import ParticipationMode, 
 from secretariat.features.meetings.minute_book.queries import load_signed_document_rows
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
-from secretariat.features.meetings.offices.queries import load_office_elections
-from secretariat.features.meetings.offices.text import format_office_election
+from secretariat.features.meetings.offices.queries import load_election_statements
 from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.rules import (
@@ -117,6 +116,7 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
     )
     bodies, statutes = load_bodies(session), queries.load_meeting_statutes(session, meeting)
     bodies.setdefault(body, meeting.title)
+    elections = load_election_statements(session, meeting.id)
     return ShortMinutesPage(
         meeting_id=meeting.id,
         content=content,
@@ -129,7 +129,11 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
         is_planned=bool(agenda) or meeting.convened_on is not None,
         is_finished=meeting.minutes_state is MinutesState.SEALED,
         versions=versions,
-        elections=tuple(map(format_office_election, load_office_elections(session, meeting.id))),
+        elections=tuple(elections.values()),
+        lists_only_officers=meeting.kind is MeetingKind.BOARD
+        and {seat.body_kind for seat in seats} == {CommitteeKind.BUREAU}
+        and not earlier,
+        election_id=next(iter(elections), None),
         previous_text=last_minutes.body if last_minutes else "",
     )
 

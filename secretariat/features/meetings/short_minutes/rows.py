@@ -82,4 +82,6 @@ class ShortMinutesPage:
     is_finished: bool
     versions: tuple[SignedDocumentRow, ...]
     previous_text: str
-    elections: tuple[str, ...] = ()  # a sentence for each election to offices
+    elections: tuple[str, ...] = ()  # a sentence for each election
+    lists_only_officers: bool = False  # The other members of the board were never entered.
+    election_id: int | None = None  # of the first one

@@ -30,8 +30,7 @@ from secretariat.features.meetings.minute_book.service.generate_official_documen
 from secretariat.features.meetings.minute_book.versions import add_version
 from secretariat.features.meetings.minutes.service.save_text_and_annexes import get_or_create_minutes
 from secretariat.features.meetings.models import Attendance, Meeting, RollLine
-from secretariat.features.meetings.offices.mandate_sync import delete_office_elections
-from secretariat.features.meetings.offices.models import OfficeElection
+from secretariat.features.meetings.offices.recording import delete_election
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.features.meetings.rules import (
     SERIES,
@@ -54,6 +53,7 @@ from secretariat.features.meetings.short_minutes.rows import (
 )
 from secretariat.features.meetings.short_minutes.rules import find_edits
 from secretariat.features.meetings.text.letter_templates import SHORT_MINUTES, SHORT_MINUTES_DRAFT
+from secretariat.features.meetings.voting.models import Election
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import Channel
 
@@ -158,7 +158,9 @@ class ShortMinutesService(MinutesOutputActions):
                 return
             unit.label(N_("Notes of “{title}” deleted"), title=meeting.title)
             _store_content(unit, meeting, page.content, replace(page.content, text="", people=()))
-            delete_office_elections(unit, meeting, load_records_by(unit.session, OfficeElection.meeting_id, meeting_id))
+            for election in load_records_by(unit.session, Election.meeting_id, meeting_id):
+                if election.stated is not None:
+                    delete_election(unit, meeting, election)
             unit.delete(get_or_create_minutes(unit, meeting))
             if page.is_planned or meeting_queries.load_document_records(unit.session, meeting_id):
                 meeting.minutes_state = MinutesState.NONE

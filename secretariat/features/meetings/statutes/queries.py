@@ -20,7 +20,7 @@ from secretariat.features.association.rules import (
     resolve_statutes,
 )
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, DatedParameter
-from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.queries import load_mandates_in_office
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, Roll
@@ -212,9 +212,7 @@ class _EffectsCalculator:
         self._session, self._today = session, today
         self._rolls: dict[tuple[Any, ...], Sequence[RollEntry]] = {}
         body = meeting_queries.find_committee_by_kind(session, CommitteeKind.BOARD)
-        in_office = (
-            (mandate for mandate in load_mandate_rows(session, today, body.id) if mandate.is_sitting) if body else ()
-        )
+        in_office = load_mandates_in_office(session, body.id, today) if body else ()
         self._board_count = len({mandate.person_id for mandate in in_office})
 
     def compute_for_rules(

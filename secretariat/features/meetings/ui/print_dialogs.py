@@ -76,7 +76,6 @@ class MeetingPrintActions:
             election_titles = [
                 election.title for election in app.voting.elections(detail.id) if election.round_rows or election.stated
             ]
-            election_titles += [_("Election of officers")] if app.office_elections.elections(detail.id) else []
             return app.voting.resolutions(detail.id), app.association.signatories(), election_titles
 
         act(self._context, read, on_done=partial(self._open_extract, detail), owner=self._owner)

@@ -10,6 +10,7 @@ from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, Json, UtcDateTime
 from secretariat.db.model_base import Record
 from secretariat.features.association.rules import MajorityBase, TieBreak
+from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.models import MeetingAgendaItem
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.voting.rules.enums import (
@@ -154,6 +155,20 @@ class Election(Record):
     is_closed: Mapped[bool] = mapped_column(default=False)
     # A serialised ``StatedResult`` if the result was typed up after the meeting.
     stated: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    # One vote on the whole list, entered as a result. Counts that nobody stated are None.
+    for_count: Mapped[int | None] = mapped_column(default=None)
+    against_count: Mapped[int | None] = mapped_column(default=None)
+    abstention_count: Mapped[int | None] = mapped_column(default=None)
+    is_by_board: Mapped[bool] = mapped_column(default=False)  # the board voted during an assembly
+    is_accepted: Mapped[bool] = mapped_column(default=False)
+    ends_at_next_assembly: Mapped[bool] = mapped_column(default=False)
+    # The people who leave the committee (None if nobody was asked), and those who stay without their office.
+    leaving_ids: Mapped[list[int] | None] = mapped_column(Json, default=None)
+    staying_ids: Mapped[list[int] | None] = mapped_column(Json, default=None)
+    # What it did to offices and signatories, so that a correction can reverse it. It is not sealed.
+    mandate_changes: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    # Version 1.0 kept elections of officers in other tables. Its seals and minutes name them by those ids.
+    former_ids: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
 
 
 class Candidate(Record):
@@ -176,6 +191,15 @@ class Candidate(Record):
     withdrawn_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
     elected_in: Mapped[int | None] = mapped_column(default=None)  # number of the round
     mandate_id: Mapped[int | None] = mapped_column(ForeignKey("mandate.id"), default=None)
+    functions: Mapped[list[str] | None] = mapped_column(Json, default=None)
+    title: Mapped[str] = mapped_column(default="")  # of an office outside the usual ones
+    replaces_offices: Mapped[bool] = mapped_column(default=False)
+    is_reelected: Mapped[bool] = mapped_column(default=False)
+    is_newcomer: Mapped[bool] = mapped_column(default=False)  # overrules a mandate entered as held since always
+
+    @property
+    def offices(self) -> tuple[MandateFunction, ...]:
+        return tuple(map(MandateFunction, self.functions or ()))
 
 
 class ElectionRound(Record):

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
 
 from secretariat.features.association.rules import TieBreak
+from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.rules import AssemblyPart, Reason
 from secretariat.features.meetings.voting.rules.election_winners import RoundCount, RoundFigures
@@ -187,6 +188,10 @@ class CandidateRow:
     mandate_id: int | None
     warnings: tuple[Reason, ...]
     gender: Gender
+    offices: tuple[MandateFunction, ...] = ()
+    title: str = ""
+    replaces_offices: bool = False
+    is_newcomer: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -219,6 +224,13 @@ class ElectionRow:
     ends_on: date | None
     term_months: int | None
     stated: Mapping[str, Any] | None = None  # A serialised ``StatedResult``.
+    for_count: int | None = None
+    against_count: int | None = None
+    abstention_count: int | None = None
+    is_by_board: bool = False
+    is_accepted: bool = False
+    ends_at_next_assembly: bool = False
+    leaving_ids: Sequence[int] | None = None
 
     @property
     def active_candidates(self) -> tuple[CandidateRow, ...]:

@@ -10,9 +10,9 @@ from PySide6.QtWidgets import QAbstractButton, QPushButton
 from sqlalchemy import select
 
 from secretariat.features.committees.models import Mandate
-from secretariat.features.committees.rules import MandateFunction, MandateOrigin
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin
 from secretariat.features.meetings.commands import SaveAgendaItem
-from secretariat.features.meetings.offices.commands import SaveOfficeElection
+from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.rules import Ballot
 from secretariat.features.meetings.ui.live_meeting.election_view import assess_round_counts
 from secretariat.features.meetings.voting.models import Candidate, Election
@@ -67,8 +67,11 @@ def test_the_agenda_shows_that_officers_were_elected(held: Held) -> None:  # noq
 
     assert read_row() == "4. Élection du bureau, à voter"
     officers = ((MandateFunction.PRESIDENT, held.people["Basile"]), (MandateFunction.TREASURER, held.people["Damien"]))
-    held.app.office_elections.save(
-        SaveOfficeElection(meeting_id=held.meeting, agenda_item_id=item_id, officers=officers)
+    candidates = tuple(StatedCandidate(person=person, offices=(office,)) for office, person in officers)
+    held.app.minutes.type_up_election(
+        TypeUpElection(
+            meeting_id=held.meeting, agenda_item_id=item_id, body_id=CommitteeKind.BUREAU, candidates=candidates
+        )
     )
     held.settle()
     assert read_row() == "4. Élection du bureau, élus : 2"

@@ -131,13 +131,6 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     for index, (name, votes) in enumerate(ELECTED.items()):
         lines |= {f"person_{index}": name, f"votes_{index}_0": votes}
     submit_fact_dialog(wait, **lines)
-    add_here(view, next(key for key in view.text.page.entries if key.startswith("election")), "Élection du bureau")
-    wait()
-    offices = dialog(FormDialog)
-    for office, name in zip(("president", "treasurer", "secretary"), ELECTED, strict=False):
-        set_control_value(offices.form.fields[office].control, name)
-    offices.record.click()
-    wait()
     add_here(view, list(view.text.page.entries)[-1], "Nouveau point")
     submit_fact_dialog(wait, title="Concert de printemps")
     add_here(view, list(view.text.page.entries)[-1], "Décision")

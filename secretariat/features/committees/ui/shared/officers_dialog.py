@@ -35,7 +35,6 @@ class OfficersForm(FormWidget):
         people: Sequence[CommitteePersonChoice],
         proposed: Sequence[tuple[MandateFunction, int]],
         *,
-        main_span: int = 12,
         other_title: str = "",
         has_offices: bool = True,
     ) -> None:
@@ -47,7 +46,7 @@ class OfficersForm(FormWidget):
         others = [(office, by_id[person_id]) for office, person_id in proposed if person_id in by_id]
         for office in self._main_offices:
             holder = next((pair for pair in others if pair[0] is office), None)
-            self._add_person(office.value, _(office.label), people, main_span)
+            self._add_person(office.value, _(office.label), people, 12)
             self.initial_values[office.value] = others.pop(others.index(holder))[1] if holder else None
         offices = [
             (office, format_mandate_title(office, kind=CommitteeKind.BUREAU))

@@ -96,7 +96,7 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
         declared_on=session.scalar(declared_on),
         reader_count=len(load_minutes_recipients(session, meeting, today)),
         sent_count=len(load_sent_minutes(session, meeting, today)),
-        has_votes=any(item.resolutions or item.elections or item.offices for item in facts.all_items),
+        has_votes=any(item.resolutions or item.elections for item in facts.all_items),
         mandate_count=session.scalar(mandates) or 0,
     )
 

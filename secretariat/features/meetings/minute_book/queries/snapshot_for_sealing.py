@@ -34,7 +34,6 @@ from secretariat.features.meetings.models import (
     Roll,
     RollLine,
 )
-from secretariat.features.meetings.offices.models import ElectedOfficer, OfficeElection
 from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
 from secretariat.features.meetings.queries.convocation_send_log import select_all_convocations
 from secretariat.features.meetings.voting.models import (
@@ -75,11 +74,9 @@ MEETING_TABLES: tuple[tuple[type[Record], str, type[Record] | None], ...] = (
     (Election, "meeting_id", None),
     (Candidate, "election_id", Election),
     (ElectionRound, "election_id", Election),
-    (OfficeElection, "meeting_id", None),
-    (ElectedOfficer, "office_election_id", OfficeElection),
 )
 # Columns that still change after the meeting.
-_MUTABLE_COLUMNS = frozenset({"version", "mandate_id", OfficeElection.mandate_changes.key})
+_MUTABLE_COLUMNS = frozenset({"version", "mandate_id", Election.mandate_changes.key})
 
 
 def build_meeting_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]:
@@ -97,6 +94,7 @@ def build_meeting_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]
         facts[model.__tablename__] = rows
     _add_last_holders(facts[Proxy.__tablename__], facts[ProxyAssignment.__tablename__])
     _add_former_vote_columns(facts[Resolution.__tablename__], facts[VoteCount.__tablename__])
+    _restore_office_elections(session, facts)
     rounds = ids[ElectionRound]
     facts[CandidateVotes.__tablename__] = _dump_rows(session, CandidateVotes, "round_id", rounds)
     facts[BallotMark.__tablename__] = sorted(
@@ -105,6 +103,30 @@ def build_meeting_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]
         key=lambda row: int(row["id"]),
     )
     return facts
+
+
+def _restore_office_elections(session: Session, facts: dict[str, Any]) -> None:
+    """Move the elections of officers made by version 1.0 to the tables in which its seals stored them."""
+    facts["office_election"] = []
+    facts["elected_officer"] = []
+    for row in list(facts["election"]):
+        election = session.get_one(Election, row["id"])
+        if (former := election.former_ids) is None:
+            continue
+        facts["election"].remove(row)
+        is_unanimous = (election.stated or {}).get("is_unanimous")
+        facts["office_election"].append(row | {"id": former["election"], "is_unanimous": is_unanimous})
+        officer_ids = iter(former["officers"])
+        for candidate in list(facts["candidate"]):
+            offices = session.get_one(Candidate, candidate["id"]).functions
+            if candidate["election_id"] == election.id and candidate["elected_in"] and offices:
+                facts["candidate"].remove(candidate)
+                facts["elected_officer"] += [
+                    candidate
+                    | {"id": next(officer_ids, 0), "office_election_id": former["election"], "function": office}
+                    for office in offices
+                ]
+    facts["elected_officer"].sort(key=lambda officer: officer["id"])
 
 
 def _add_last_holders(proxies: list[dict[str, Any]], assignments: list[dict[str, Any]]) -> None:

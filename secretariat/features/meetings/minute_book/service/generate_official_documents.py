@@ -332,8 +332,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             for election in item.elections
             if (election.rounds or election.is_typed_up) and with_elections
         ]
-        offices = [election for item in facts.all_items for election in item.offices if with_elections]
-        if not resolutions and not elections and not offices:
+        if not resolutions and not elections:
             return None
         minutes = load_minutes_record(unit.session, meeting.id)
         secretary = facts.signing_secretary
@@ -343,7 +342,6 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             facts,
             resolutions,
             elections=elections,
-            offices=offices,
             notes=build_extract_source_notes(draft, queries.load_current_documents(unit.session, meeting)),
             rewordings=minutes.rewordings if minutes and meeting.minutes_state in LOCKED_MINUTES else "",
             signed_on=draft.meeting.today,

@@ -47,7 +47,6 @@ from secretariat.features.meetings.minutes.rules.names_and_numbers import (
 from secretariat.features.meetings.minutes.rules.vote_text import (
     format_short_result,
 )
-from secretariat.features.meetings.offices.rows import OfficeElectionRow
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.features.meetings.pdf.printed_ballots import PrintedBallot
 from secretariat.features.meetings.rows import MinutesDraft
@@ -240,6 +239,8 @@ def format_chair_title(chair: FormattedName | None) -> str:
     """Return « Président de séance » or « Présidente de séance », according to the chair's gender."""
     if chair is not None and chair.gender is Gender.WOMAN:
         return pgettext("woman", "Chair of the meeting")
+    if chair is not None and chair.gender is Gender.NONE:
+        return pgettext("any gender", "Chair of the meeting")
     return _("Chair of the meeting")
 
 
@@ -249,7 +250,6 @@ def build_certified_extract(
     resolutions: Sequence[ResolutionFact],
     *,
     elections: Sequence[ElectionFact] = (),
-    offices: Sequence[OfficeElectionRow] = (),
     notes: Sequence[str] = (),
     rewordings: str = "",
     signed_on: date,
@@ -279,8 +279,7 @@ def build_certified_extract(
     )
     entries = apply_rewordings(rewordings or meeting.minutes.body, build_minutes_entries(facts))
     wanted = {build_entry_key(MinutesEntryKind.VOTE, fact.id) for fact in resolutions}
-    wanted |= {build_entry_key(MinutesEntryKind.OFFICES, fact.id) for fact in offices}
-    wanted |= {build_entry_key(MinutesEntryKind.ELECTION, fact.id) for fact in elections}
+    wanted |= {fact.key for fact in elections}
     blocks += [
         block for entry in entries if entry.kind is MinutesEntryKind.RULES and resolutions for block in entry.blocks
     ]

@@ -61,8 +61,6 @@ from secretariat.features.meetings.minutes.rules.minutes_generator import build_
 from secretariat.features.meetings.minutes.rules.names_and_numbers import FormattedName, prefix_with_to
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
 from secretariat.features.meetings.models import Annex, Attendance, Meeting, MeetingAgendaItem, MeetingMinutes
-from secretariat.features.meetings.offices.queries import load_office_elections
-from secretariat.features.meetings.offices.rows import OfficeElectionRow
 from secretariat.features.meetings.offices.text import is_office_election_title
 from secretariat.features.meetings.proxies.rules import VOID_STATUSES, WAIVABLE_DEFECTS, ProxyStatus
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
@@ -121,18 +119,11 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
             if note.agenda_item_id == item_id and note.text
         )
 
-    offices = load_office_elections(session, meeting.id)
-
-    def select_offices(item_id: int | None) -> tuple[OfficeElectionRow, ...]:
-        return tuple(election for election in offices if election.agenda_item_id == item_id)
-
     def find_awaited(row: AgendaRow) -> AwaitedFact | None:
-        if select_offices(row.id):
-            return None
         has_vote = votes.get_item_resolutions(row.id) or votes.get_item_elections(row.id)
         is_due = row.ballot is not Ballot.NONE and (meeting.held_on <= today or detail.opened_at is not None)
         if is_due and not has_vote and is_office_election_title(row.title):
-            return AwaitedFact(item_id=row.id, title=row.title, is_election=True, fills_offices=True)
+            return AwaitedFact(item_id=row.id, title=row.title, is_election=True)
         is_typed_up = detail.opened_at is None and meeting.held_on <= today
         has_record = votes.get_item_resolutions(row.id) or votes.get_item_elections(row.id)
         if not is_typed_up or has_record or row.ballot is Ballot.NONE:
@@ -152,7 +143,6 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
             notes=build_notes(row.id),
             resolutions=votes.get_item_resolutions(row.id),
             elections=votes.get_item_elections(row.id),
-            offices=select_offices(row.id),
             awaited=find_awaited(row),
         )
         for row, part in zip(
@@ -210,7 +200,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         or detail.meeting.has_results,
         notes=build_notes(None),
         items=items,
-        off_agenda_item=_build_off_agenda_item(votes, select_offices(None)),
+        off_agenda_item=_build_off_agenda_item(votes),
         pauses=tuple(
             PauseFact(
                 id=pause.id,
@@ -237,14 +227,14 @@ def load_annexes(session: Session, meeting_id: int) -> tuple[AnnexFact, ...]:
     return tuple(copy_fields(AnnexFact, annex, number=number) for number, annex in enumerate(records, start=1))
 
 
-def _build_off_agenda_item(votes: VoteFactsLoader, offices: tuple[OfficeElectionRow, ...]) -> ItemFact | None:
+def _build_off_agenda_item(votes: VoteFactsLoader) -> ItemFact | None:
     """Group the votes that belong to no agenda item into a last item; None if there are none."""
     resolutions, elections = votes.get_item_resolutions(None), votes.get_item_elections(None)
     if not resolutions and not elections:
-        return ItemFact(number=0, title=_("Election of officers"), offices=offices) if offices else None
-    return ItemFact(
-        number=0, title=votes.get_off_agenda_title(), resolutions=resolutions, elections=elections, offices=offices
-    )
+        return None
+    if not resolutions and len(elections) == 1 and elections[0].statement:
+        return ItemFact(number=0, title=elections[0].title, elections=elections)
+    return ItemFact(number=0, title=votes.get_off_agenda_title(), resolutions=resolutions, elections=elections)
 
 
 def _is_no_quorum_confirmed(session: Session, meeting: Meeting) -> bool:

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import is_same_name, name_key, normalize
+from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.queries import load_mandate_rows
 from secretariat.features.committees.rows import MandateRow
@@ -28,10 +29,10 @@ from secretariat.features.meetings.minutes.rules.names_and_numbers import (
     build_formatted_name,
     join_formatted_names,
 )
-from secretariat.features.meetings.offices.queries import load_office_elections
 from secretariat.features.meetings.queries import electoral_roll as rolls
 from secretariat.features.meetings.rules import find_guardian_note
 from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.voting.models import Election
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import Gender, PartyKind, infer_gender
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
@@ -91,7 +92,7 @@ class ParticipantNames:
             for function in MandateFunction
             for row in select_in_office([row for row in held if row.function is function], self._held_on)
         }
-        if not self._is_assembly and not load_office_elections(self._session, self._meeting_id):
+        if not self._is_assembly and not find_record_by(self._session, Election.meeting_id, self._meeting_id):
             titles |= {
                 name_key(elector.name): ""
                 if elector.college in _PLAIN_MEMBER_TITLES

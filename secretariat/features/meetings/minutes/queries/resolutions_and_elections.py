@@ -15,7 +15,6 @@ from secretariat.core.i18n import _
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import EmptyCollegePolicy
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline, QuorumTracker
 from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
@@ -30,6 +29,8 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
 )
 from secretariat.features.meetings.minutes.rules.names_and_numbers import FormattedName
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.offices.queries import build_election_key, load_remarks, load_statement
+from secretariat.features.meetings.offices.text import format_elected_to
 from secretariat.features.meetings.voting.models import (
     BallotMark,
     Candidate,
@@ -46,6 +47,7 @@ from secretariat.features.meetings.voting.queries import (
     load_named_votes,
     load_resolutions,
 )
+from secretariat.features.meetings.voting.queries.elections import load_candidates
 from secretariat.features.meetings.voting.queries.imported_ballots import (
     count_imported_votes_before,
     describe_imported_round_ballots,
@@ -134,14 +136,7 @@ class VoteFactsLoader:
                 .order_by(ElectionRound.election_id, ElectionRound.number)
             )
         )
-        self._candidates = list(
-            session.scalars(
-                select(Candidate)
-                .join(Election, Election.id == Candidate.election_id)
-                .where(Election.meeting_id == meeting_id)
-                .order_by(Candidate.position, Candidate.id)
-            )
-        )
+        self._candidates = [row for election in self._elections for row in load_candidates(session, election.id)]
         self._all_rounds = rounds
         # If no agenda was sent, no resolution can be missing from it.
         is_sent = detail.meeting.convened_on is not None
@@ -374,7 +369,7 @@ class VoteFactsLoader:
         candidates = [candidate for candidate in self._candidates if candidate.election_id == record.id]
         elected = sorted(
             filter(keeps_seat, candidates),
-            key=lambda candidate: (candidate.elected_in or 0, candidate.position, candidate.id),
+            key=lambda candidate: candidate.elected_in or 0,
         )
         listed = [
             candidate for candidate in candidates if record.kind is ElectionKind.LIST and candidate.withdrawn_at is None
@@ -384,6 +379,7 @@ class VoteFactsLoader:
             Mandate.id.in_([candidate.mandate_id or 0 for candidate in elected])
         )
         stated = StatedResult.from_json(record.stated)
+        body = self._session.get_one(Committee, record.body_id)
         is_missing = self._is_typed_up and not record.is_closed and record.id not in self._rounds
         return copy_fields(
             ElectionFact,
@@ -397,8 +393,11 @@ class VoteFactsLoader:
                 (name, self._format_candidates(candidate for candidate in listed if candidate.list_name == name))
                 for name in sorted({candidate.list_name for candidate in listed})
             ),
-            body=self._session.scalar(select(Committee.name).where(Committee.id == record.body_id)) or "",
-            elected_to=_format_elected_to(self._session.get_one(Committee, record.body_id)),
+            body=body.name,
+            elected_to=format_elected_to(body.kind, body.name),
+            statement=load_statement(self._session, record) if stated and record.leaving_ids is not None else "",
+            remarks=load_remarks(self._session, record),
+            former_key=build_election_key(record) if record.former_ids else "",
             candidates=self._format_candidates(
                 candidate
                 for candidate in candidates
@@ -431,8 +430,7 @@ def _get_decision_time(record: Resolution) -> datetime | None:
 
 def load_ballot_choices(session: Session, election: Election) -> tuple[tuple[str, ...], int, int]:
     """Load (printed names, vacant seats, maximum names per ballot) for an election's next round."""
-    query = select(Candidate).where(Candidate.election_id == election.id)
-    all_candidates = session.scalars(query.order_by(Candidate.position, Candidate.id)).all()
+    all_candidates = load_candidates(session, election.id)
     candidates = [
         candidate for candidate in all_candidates if candidate.withdrawn_at is None and candidate.elected_in is None
     ]
@@ -447,11 +445,3 @@ def load_ballot_choices(session: Session, election: Election) -> tuple[tuple[str
         for candidate in candidates
     )
     return names, seats, get_max_names_per_ballot(election.kind, seats)
-
-
-def _format_elected_to(committee: Committee) -> str:
-    if committee.kind is CommitteeKind.BOARD:
-        return _("to the board of directors")
-    if committee.kind is CommitteeKind.BUREAU:
-        return _("to the executive committee")
-    return _("to the group “{name}”", name=committee.name)

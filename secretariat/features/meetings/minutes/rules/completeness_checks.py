@@ -392,7 +392,7 @@ def _build_no_quorum_check(base_check: MinutesCheck, item: ItemFact, reason: Rea
 def _iter_election_checks(
     fact: ElectionFact, item: ItemFact, facts: MeetingFacts, context: MinutesCheckContext | None
 ) -> Iterator[MinutesCheck]:
-    key = build_entry_key(MinutesEntryKind.ELECTION, fact.id)
+    key = fact.key
     if fact.is_missing:
         yield _build_missing_result_check(fact.title, True, item, key)
         return
@@ -416,7 +416,7 @@ def _iter_election_checks(
         reason=(N_("the declaration of the winners of “{title}”"), {"title": fact.title}),
         is_met=fact.is_ended,
         goal=MinutesFixTarget.SITTING,
-        key=build_entry_key(MinutesEntryKind.ELECTION, fact.id),
+        key=fact.key,
         hint=_format_item_hint(item),
         subject_id=fact.id,
     )
@@ -464,7 +464,7 @@ def _iter_winner_checks(
         yield replace(
             advised,
             reason=(N_("the end date of the mandates"), {}),
-            is_met=fact.mandate_ends_on is not None,
+            is_met=fact.mandate_ends_on is not None or fact.ends_at_next_assembly,
             suggestion=usual,
             goal=MinutesFixTarget.MANDATES,
             hint=_format_item_hint(item, _("{date}, to be confirmed", date=format_date(usual)))

@@ -42,7 +42,7 @@ class MinutesEntryKind(enum.StrEnum):
     PAUSE = "pause"
     VOTE = "vote"
     ELECTION = "election"
-    OFFICES = "offices"
+    OFFICES = "offices"  # An election of officers recorded by version 1.0.
     AWAITED = "awaited"  # A vote or election of the agenda for which nothing is recorded yet.
     DECISIONS = "decisions"
     CLOSING = "closing"  # No longer generated; older drafts refer to it.

@@ -9,7 +9,6 @@ from fractions import Fraction
 
 from secretariat.features.association.rules import MajorityBase, MeetingKind, TieBreak
 from secretariat.features.meetings.minutes.rules.names_and_numbers import FormattedName
-from secretariat.features.meetings.offices.rows import OfficeElectionRow
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
@@ -260,6 +259,15 @@ class ElectionFact:
     is_unanimous: bool = False  # The user stated it, with or without figures.
     elected_to: str = ""  # « au conseil d’administration »
     is_missing: bool = False  # Nobody entered the result: do not say that the election did not take place.
+    is_accepted: bool = False
+    ends_at_next_assembly: bool = False
+    statement: str = ""  # Who elects whom, for an election entered as a result.
+    remarks: str = ""
+    former_key: str = ""  # Minutes begun in version 1.0 refer to an election of officers by this key.
+
+    @property
+    def key(self) -> str:
+        return self.former_key or f"election {self.id}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -299,7 +307,6 @@ class AwaitedFact:
     item_id: int
     title: str
     is_election: bool
-    fills_offices: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -322,7 +329,6 @@ class ItemFact:
     notes: tuple[NoteFact, ...] = ()
     resolutions: tuple[ResolutionFact, ...] = ()
     elections: tuple[ElectionFact, ...] = ()
-    offices: tuple[OfficeElectionRow, ...] = ()
     awaited: AwaitedFact | None = None
 
 

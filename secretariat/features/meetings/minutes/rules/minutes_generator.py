@@ -50,7 +50,6 @@ from secretariat.features.meetings.minutes.rules.vote_text import (
     build_usual_rule_blocks,
     find_usual_rules,
 )
-from secretariat.features.meetings.offices.text import format_office_election
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import omit_standard_text
 
@@ -274,9 +273,6 @@ def _iter_item_entries(item: ItemFact, context: VoteContext) -> Iterator[Minutes
             yield from map(_build_movement_entry, first.movements)
             election = replace(election, rounds=(replace(first, movements=()), *later))
         yield _build_election_entry(election, context.heading)
-    for offices in item.offices:
-        blocks = (escape_markdown_inline(format_office_election(offices)),)
-        yield MinutesEntry(key=build_entry_key(MinutesEntryKind.OFFICES, offices.id), blocks=blocks, fact=offices)
     if item.awaited is not None:
         yield MinutesEntry(
             key=build_entry_key(MinutesEntryKind.AWAITED, item.id),
@@ -294,9 +290,7 @@ def _build_vote_entry(fact: ResolutionFact, context: VoteContext) -> MinutesEntr
 
 def _build_election_entry(fact: ElectionFact, heading: str) -> MinutesEntry:
     blocks = build_election_blocks(escape_fact(fact), heading)
-    return MinutesEntry(
-        key=build_entry_key(MinutesEntryKind.ELECTION, fact.id), blocks=tuple(blocks), instant=fact.instant, fact=fact
-    )
+    return MinutesEntry(key=fact.key, blocks=tuple(blocks), instant=fact.instant, fact=fact)
 
 
 def _build_note_entry(fact: NoteFact) -> MinutesEntry:

@@ -85,7 +85,7 @@ def build_election_blocks(fact: ElectionFact, heading: str = "") -> list[str]:
         ]
     elif not (listed or set(fact.elected)).issuperset(fact.candidates):
         sentences.append(format_candidates_sentence(fact))
-    elif not (fact.candidates or fact.elected or fact.is_missing):
+    elif not (fact.candidates or fact.elected or fact.is_missing or fact.is_typed_up):
         sentences.append(_("There are no candidates."))
     blocks.append(join_sentences(*sentences))
     for round_ in fact.rounds:
@@ -96,7 +96,7 @@ def build_election_blocks(fact: ElectionFact, heading: str = "") -> list[str]:
         )
     if fact.is_missing:
         blocks.append(_("The result was not entered."))
-    elif fact.rounds or fact.elected:
+    elif fact.rounds or fact.elected or fact.is_typed_up:
         blocks.append(format_election_winners(fact))
     elif fact.candidates:
         blocks.append(_("This election is not held."))
@@ -132,12 +132,12 @@ def build_election_round_blocks(fact: RoundFact, *, of_several: bool = True, is_
         blocks.append(add_reason(_("The vote is held without a quorum."), fact.no_quorum_reason))
     if fact.is_typed_up:
         counts = (
-            (fact.ballot_count, ngettext("{count} ballot", "{count} ballots", fact.ballot_count)),
+            (fact.ballot_count, ngettext("{count} person voting", "{count} people voting", fact.ballot_count)),
             (fact.blank_count, ngettext("{count} blank", "{count} blank", fact.blank_count)),
             (fact.null_count, ngettext("{count} spoilt", "{count} spoilt", fact.null_count)),
         )
         if known := ", ".join(text for count, text in counts if count):
-            blocks.append(_("**{title}**: {counts}.", title=_("Count"), counts=known))
+            blocks.append(_("**{title}**: {counts}.", title=_("Count") if is_secret else _("Vote"), counts=known))
         return [*blocks, _format_votes_table(fact)] if fact.candidates else blocks
     title = _("{rank} round", rank=capitalise_first(spell_ordinal(fact.number))) if of_several else _("Count")
     expressed = ngettext("{count} vote cast", "{count} votes cast", fact.expressed)
@@ -199,6 +199,8 @@ def _format_candidates_label(people: Sequence[FormattedName]) -> str:
 def _format_result(candidate: CandidateFact) -> str:
     if candidate.is_elected:
         return inflect_elected((candidate.who,))
+    if candidate.who.gender is Gender.NONE:
+        return pgettext("any gender", "not elected")
     return pgettext("woman", "not elected") if is_all_women((candidate.who,)) else pgettext("man", "not elected")
 
 
@@ -206,6 +208,8 @@ def inflect_elected(people: Sequence[FormattedName]) -> str:
     """Return the word « élu » inflected for the gender and number of the people."""
     if is_all_women(people):
         return pgettext("woman", "elected") if len(people) == 1 else pgettext("women", "elected")
+    if len(people) == 1 and people[0].gender is Gender.NONE:
+        return pgettext("any gender", "elected")
     return pgettext("man", "elected") if len(people) == 1 else pgettext("men", "elected")
 
 
@@ -238,7 +242,9 @@ def format_election_winners(fact: ElectionFact) -> str:
         if round_.is_approved and candidate.is_elected and candidate.who in fact.elected
     ]
     sentences = []
-    if approved:
+    if fact.statement:
+        sentences.append(fact.statement)
+    elif approved:
         sentences.append(
             ngettext(
                 "Is {elected}: {names}.",
@@ -275,11 +281,13 @@ def format_election_winners(fact: ElectionFact) -> str:
 
 def _describe_term_and_vacancies(fact: ElectionFact) -> list[str]:
     count, texts = len(fact.elected), []
-    if count and fact.is_ended and not fact.is_typed_up:  # Nobody is asked this when typing up.
+    if count and fact.is_accepted and not fact.is_typed_up:
         texts.append(ngettext("This person accepts the mandate.", "These people accept their mandates.", count))
     if count and fact.mandate_ends_on is not None:
         until = format_date(fact.mandate_ends_on)
         texts.append(ngettext("The mandate ends on {date}.", "The mandates end on {date}.", count, date=until))
+    if fact.remarks:
+        texts.append(fact.remarks)
     if fact.seats > count:
         texts.append(ngettext("One seat remains vacant.", "{count} seats remain vacant.", fact.seats - count))
     return texts
@@ -647,6 +655,8 @@ def format_chair_possessive(chair: FormattedName | None) -> str:
     """Return the phrase « of the chair » in the chair's gender, e.g. « de la présidente de séance »."""
     if chair is not None and chair.gender is Gender.WOMAN:
         return _("of the chairwoman of the meeting")
+    if chair is not None and chair.gender is Gender.NONE:
+        return pgettext("any gender", "of the chair of the meeting")
     return _("of the chairman of the meeting")
 
 

@@ -5,14 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
-from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.association.rules import MajorityBase
-from secretariat.features.committees.models import Mandate
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.minutes.commands import (
     CorrectRollCall,
@@ -37,6 +35,7 @@ from secretariat.features.meetings.minutes.service.vote_recalculation import (
     save_corrected_result,
 )
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.offices.mandate_sync import reapply_elections, set_term
 from secretariat.features.meetings.rules import AssemblyPart, MeetingState
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.commands import RecordRound
@@ -201,14 +200,8 @@ class VoteCorrectionActions(MinutesTextActions):
             election = unit.get(Election, election_id)
             meeting = lock_unsigned_meeting(unit, election.meeting_id)
             unit.label(N_("End of the mandates of “{title}” recorded"), title=election.title)
-            if ends_on <= meeting.held_on:
-                raise ValidationError(
-                    {"ends_on": UserError(N_("Mandates must end after the meeting. Enter a later date."))}
-                )
-            election.mandate_ends_on = ends_on
-            for candidate in election_queries.load_candidates(unit.session, election_id):
-                if candidate.mandate_id is not None:
-                    unit.get(Mandate, candidate.mandate_id).planned_end_on = ends_on
+            with reapply_elections(unit, meeting.held_on):
+                set_term(unit, election, ends_on)
             self._touch_minutes(unit, meeting)
 
 

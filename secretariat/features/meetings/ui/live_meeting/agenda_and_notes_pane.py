@@ -59,8 +59,6 @@ def _format_progress(point: AgendaPoint) -> str:
         if election.round_rows:
             return _("round {number}", number=election.round_rows[-1].number)
         return _("secret ballot") if election.is_secret else _("election")
-    if point.officer_count:
-        return _("{count} elected", count=point.officer_count)
     # Its resolution is created at the opening.
     is_voted = point.item is not None and point.item.ballot is not Ballot.NONE
     return _("to be voted") if is_voted else pgettext("point", "no vote")
@@ -82,7 +80,7 @@ class _PointRow(RowButton):
         status_label = label(status, "small", wrap=True)
         status_label.setMinimumWidth(1)
         inside = row(number, (column(title, status_label, spacing=0), 1), spacing=4, margins=(8, 4, 8, 4))
-        if point.is_done or point.officer_count:
+        if point.is_done:
             is_good = point.resolution is None or point.resolution.state is ResolutionState.ADOPTED
             inside.addWidget(ThemedIcon("checkcircle" if is_good else "x", "ok" if is_good else "bad", 16))
         elif is_current:

@@ -307,7 +307,7 @@ class CurrentItemPane(QStackedWidget):
                 has_item=point.item is not None,
             )
         elif point is not None and point.resolution is None:
-            self.discussion.show_point(point, following=following, offices=data.offices)
+            self.discussion.show_point(point, following=following)
         self._pin_result_strips()
         self.select_view(live, point)
         if data.current != self._point:  # Show a new point from the top.

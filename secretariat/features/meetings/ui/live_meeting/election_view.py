@@ -367,6 +367,8 @@ class ElectionView(QWidget):
         round_ = self._open_round
         number = election.round_rows[-1].number if election.round_rows else 1
         self.round_pill.set_state(_("Round {number} of {count}", number=number, count=election.rounds), "info")
+        self.round_pill.setVisible(election.stated is None)
+        self.voting_method_button.setVisible(election.stated is None)
         self.voting_method_button.setText(_(ELECTION_KIND_LABELS[election.kind]))
         self.voting_method_button.setEnabled(
             not election.is_closed and all(round_row.figures is None for round_row in election.round_rows)

@@ -14,7 +14,6 @@ from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import GOVERNING_KINDS
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MeetingCheckInResult, MovementRow
 from secretariat.features.meetings.live_meeting.rules import Elector, MovementKind, PresenceSnapshot, QuorumCount
-from secretariat.features.meetings.offices.rows import OfficeElectionRow
 from secretariat.features.meetings.rows import AgendaRow
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, ResolutionRow, VoteDetail, VoterRow
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
@@ -102,7 +101,6 @@ class AgendaPoint:
     """Describe one point of the meeting: a resolution, an election, or an item without a vote.
 
     ``slate`` is the election that the resolution decides by a single vote on all candidates.
-    ``officer_count`` is the number of people elected to offices under an item that has no other vote.
     """
 
     number: int
@@ -110,7 +108,6 @@ class AgendaPoint:
     resolution: ResolutionRow | None = None
     election: ElectionRow | None = None
     slate: ElectionRow | None = None
-    officer_count: int = 0
 
     @property
     def key(self) -> str:
@@ -166,7 +163,6 @@ def build_agenda_points(
     agenda: Sequence[AgendaRow],
     resolutions: Sequence[ResolutionRow],
     elections: Sequence[ElectionRow],
-    offices: Sequence[OfficeElectionRow] = (),
 ) -> tuple[AgendaPoint, ...]:
     """Build the points of a meeting in agenda order, followed by the votes without an agenda item."""
     points: list[AgendaPoint] = []
@@ -191,8 +187,7 @@ def build_agenda_points(
         if item_resolutions or item_elections:
             add(item, item_resolutions, item_elections)
         else:
-            officers = {row.person_id for vote in offices if vote.agenda_item_id == item.id for row in vote.officers}
-            points.append(AgendaPoint(number=len(points) + 1, item=item, officer_count=len(officers)))
+            points.append(AgendaPoint(number=len(points) + 1, item=item))
     add(
         None,
         [vote for vote in resolutions if vote.agenda_item_id not in item_ids],
@@ -221,7 +216,6 @@ class LiveMeetingData:
     vote: VoteDetail | None
     preview: ElectionRoundPreview | None
     round_voters: tuple[VoterRow, ...] = ()
-    offices: tuple[OfficeElectionRow, ...] = ()
     in_office: tuple[MandateRow, ...] = ()  # until the opening
     advance_polls: dict[int, set[str]] = field(default_factory=dict)
     doubt: AdvanceVoteIssue | None = None  # first doubt about the current vote
@@ -251,7 +245,6 @@ def load_live_meeting_data(app: Application, meeting_id: int, point_key: str) ->
         association=app.association.detail().name,
         detail=detail,
         in_office=() if detail.opened_at is not None else _load_current_mandates(app, detail),
-        offices=app.office_elections.elections(meeting_id),
         resolutions=resolutions,
         elections=elections,
         current=current,

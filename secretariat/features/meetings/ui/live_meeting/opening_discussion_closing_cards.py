@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
@@ -14,8 +14,7 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.offices.rows import OfficeElectionRow
-from secretariat.features.meetings.offices.text import format_office_election, is_office_election_title
+from secretariat.features.meetings.offices.text import is_office_election_title
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.ui.labels_and_status_pills import format_truncated_names
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
@@ -431,18 +430,15 @@ class DiscussionCard(CardPanel):
             row(self.next, self.key, None),
         )
 
-    def show_point(self, point: AgendaPoint, *, following: str, offices: Sequence[OfficeElectionRow] = ()) -> None:
+    def show_point(self, point: AgendaPoint, *, following: str) -> None:
         """Show an agenda item without a counted vote; ``following`` names the next point."""
-        results = [format_office_election(election) for election in offices if election.agenda_item_id == point.item_id]
-        fills_offices = bool(results) or is_office_election_title(point.title)
+        fills_offices = is_office_election_title(point.title)
         self._election_buttons.setVisible(fills_offices)
-        self.candidates.setVisible(not results)
         self.number_pill.set_state(_("Item {number}", number=point.number), "info")
         self.kind.set_state(_("Election") if fills_offices else _("No vote"), "neutral")
         self.title.setText(point.title)
         item = point.item
         lines = [item.presenter, strip_markdown_marks(item.details)] if item is not None else []
-        lines += results
         self.text.setText("\n".join(part for part in lines if part))
         self.text.setVisible(any(lines))
         self._set_next_action(_("Go to item {number}", number=following) if following else "")

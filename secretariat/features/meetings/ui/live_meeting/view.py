@@ -201,7 +201,7 @@ class LiveMeetingView(Page, ScanHandler):
         allows_advance = bool(get_allowed_advance_channels(data.detail.statutes))
         self.live.can_import_votes = allows_advance and self.vote_tool is not None
         self.header.set_association(data.association)
-        self.points = build_agenda_points(data.detail.meeting.agenda, data.resolutions, data.elections, data.offices)
+        self.points = build_agenda_points(data.detail.meeting.agenda, data.resolutions, data.elections)
         self.current = data.current
         self.live.part_quorum, self.live.advance_polls = self._get_extraordinary_quorum(data), data.advance_polls
         self.header.show_live(self.live, self.app.clock.now())

@@ -10,10 +10,10 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.features.meetings.offices.text import is_office_election_title
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.voting_method_popup import VotingMethodPopup
-from secretariat.features.meetings.ui.office_election_dialog import open_office_election_dialog
 from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VotingMethod
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
@@ -94,14 +94,17 @@ class LiveVotingMethodActions:
             dialog.open()
 
     def elect_officers(self) -> None:
-        """Open the form of the election to offices, under the current item if that is an election."""
+        """Open the result of the current election if it is over, or else a new one."""
         page, point = self._page, self._page.current_point()
         item = point.item if point is not None else None
         is_election = item is not None and (
             item.subject is AgendaSubject.ELECTION or is_office_election_title(item.title)
         )
+        election = (point.election or point.slate) if point is not None else None
         if page.live is not None:
-            open_office_election_dialog(page, page.live.detail.meeting.id, item.id if item and is_election else None)
+            item_id = item.id if item and is_election else None
+            election_id = election.id if election and election.is_closed else None
+            open_election_dialog(page, page.live.detail.meeting.id, item_id, election_id)
 
     def print_ballots(self) -> None:
         """Open the print preview of the ballots for the current vote, one per voter."""

@@ -79,9 +79,7 @@ def _build_empty_boxes_card(entry: MinutesEntry, fact: AwaitedFact | ResolutionF
     inside, box = RichLineStyle(entry.key, left=18, right=14, bottom=3), "[      ]".replace(" ", "\u00a0")
     election = fact.election if isinstance(fact, ResolutionFact) else fact if isinstance(fact, ElectionFact) else None
     is_election = election is not None or (isinstance(fact, AwaitedFact) and fact.is_election)
-    if isinstance(fact, AwaitedFact) and fact.fills_offices:
-        labels = [_("President"), _("Treasurer"), _("Secretary")]
-    elif is_election:
+    if is_election:
         names = [candidate.text for candidate in election.candidates] if election else []
         labels = names or [_("Candidates"), _("Votes")]
     else:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from functools import partial
 from zoneinfo import ZoneInfo
@@ -12,7 +11,6 @@ from PySide6.QtCore import QObject
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Permission
-from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.minutes.commands import WriteResolution
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import (
@@ -34,7 +32,6 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     PauseFact,
     ResolutionFact,
 )
-from secretariat.features.meetings.offices.rows import OfficeElectionRow
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
@@ -94,7 +91,6 @@ class MinutesFactActions(QObject):
         is_held = state not in (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
         has_texts = any(item.resolutions for item in page.facts.all_items) and not page.facts.has_failed
         is_after = is_linked_to_facts and is_held
-        may_elect = is_after and page.facts.kind is not MeetingKind.COMMISSION
         add_movement = facts.open_movement_dialog if is_closed else self._write_movement
         add_pause = facts.open_pause_dialog if is_closed else self._write_pause
         additions = [
@@ -103,7 +99,6 @@ class MinutesFactActions(QObject):
                 ("N", _("New item"), "plus", typed_up.open_topic_dialog, is_after),
                 ("V", _("Vote"), "vote", self._add_vote, is_after),
                 ("E", _("Election"), "usercheck", typed_up.open_election_dialog, is_after),
-                ("B", _("Election of officers"), "people", typed_up.open_offices_dialog, may_elect),
                 ("D", _("Decision"), "check", typed_up.open_decision_dialog, is_after),
                 ("M", _("Text changed in the meeting"), "edit", self._add_amendment, is_linked_to_facts and has_texts),
                 ("P", _("Arrival or departure"), "user", add_movement, is_after or (is_linked_to_facts and is_closed)),
@@ -257,15 +252,14 @@ class MinutesFactActions(QObject):
         self, entry: MinutesEntry, page: MinutesEditorData
     ) -> list[tuple[str, Callable[[facts.MinutesLocation], object]]]:
         fact, is_open = entry.fact, page.live_meeting.meeting.state is MeetingState.OPEN
-        if is_result_missing(fact) or isinstance(fact, OfficeElectionRow):
+        if is_result_missing(fact):
             return [("", partial(typed_up.open_result_dialog, fact=fact))]
         if isinstance(fact, ItemFact) and fact.id and not is_open:
             return [("", partial(typed_up.open_topic_dialog, item_id=fact.id))]
         if isinstance(fact, ResolutionFact) and fact.is_typed_up and is_for_or_against(fact):
             return [("", partial(votes.open_vote_count_dialog, fact=fact))]
-        if isinstance(fact, ElectionFact) and not is_open and (fact.is_typed_up or not fact.rounds):
-            result = _("Candidates and result"), partial(typed_up.open_election_dialog, election_id=fact.id)
-            return [result, *counts.iter_election_corrections(replace(fact, rounds=()))]
+        if isinstance(fact, ElectionFact) and (fact.is_typed_up or not (is_open or fact.rounds)):
+            return [("", partial(typed_up.open_election_dialog, election_id=fact.id))]
         if entry.kind is MinutesEntryKind.DECISIONS:
             return [("", partial(self._go_to_step, MeetingStep.DECISIONS))]
         if entry.kind is MinutesEntryKind.ATTENDANCE and page.live_meeting.opened_at is None:

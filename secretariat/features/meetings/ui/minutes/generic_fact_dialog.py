@@ -27,15 +27,21 @@ class FactDialog(ModalDialog):
     """Edit one fact of the minutes. Add fields to ``form``, then call :meth:`open_with`."""
 
     def __init__(
-        self, context: UiContext, parent: QWidget, title: str, subtitle: str = "", *, height: int = 300
+        self,
+        context: UiContext,
+        parent: QWidget,
+        title: str,
+        subtitle: str = "",
+        *,
+        height: int = 300,
+        width: int = 600,
     ) -> None:
-        super().__init__(parent, title, subtitle, size=QSize(600, context.theme.px(height)))
+        super().__init__(parent, title, subtitle, size=QSize(width, context.theme.px(height)))
         self._context = context
         self._height = context.theme.px(height)
         self._build_command: Callable[[dict[str, Any]], Any] = dict
         self._call: Callable[[Any], object] = id
         self.check_unchanged: Callable[[], None] = lambda: None  # runs in the background, before any saving
-        self.announce: Callable[[], None] | None = None  # replaces the usual notice once the form is saved
         self.form, self.error_strip = FormWidget(), ResultStrip("bad", "")
         fields = Panel("surface", margins=(0,))
         fields.add(self.form, None)
@@ -103,22 +109,14 @@ class FactDialog(ModalDialog):
                 self.form,
                 command,
                 self._save,
-                on_done=lambda _answer: self._on_saved(follow_up),
+                on_done=lambda _answer: self._on_done(follow_up),
                 on_refused=self._on_error,
                 owner=self,
-                is_quiet=self.announce is not None,
             )
 
     def _save(self, command: object) -> object:
         self.check_unchanged()
         return self._call(command)
-
-    def _on_saved(self, follow_up: Callable[[], object] | None) -> None:
-        self.accept()
-        if self.announce is not None:
-            self.announce()
-        if follow_up is not None:
-            follow_up()
 
     def _on_done(self, _answer: object) -> None:
         self.accept()

@@ -2,58 +2,35 @@
 
 from __future__ import annotations
 
-import dataclasses
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from PySide6.QtWidgets import QCheckBox, QPlainTextEdit
+from PySide6.QtWidgets import QPlainTextEdit
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_time
-from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
-from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.committees.ui.shared.person_field import OfficerField
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.decisions.commands import SaveDecision
-from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.minutes.rules.meeting_facts import AwaitedFact, ElectionFact, ResolutionFact
-from secretariat.features.meetings.offices.rows import OfficeElectionRow
 from secretariat.features.meetings.rules import AssemblyPart, Ballot
+from secretariat.features.meetings.ui import election_dialog
 from secretariat.features.meetings.ui.agenda_item_fields import AgendaItemFields
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.vote_dialogs import (
-    add_procedure_field,
     add_removal_actions,
     open_vote_count_dialog,
-    read_stated_result,
 )
-from secretariat.features.meetings.ui.office_election_dialog import open_office_election_dialog
-from secretariat.features.meetings.voting.rows import ElectionRow
-from secretariat.features.meetings.voting.rules.stated_result import StatedResult
-from secretariat.ui.actions import act
-from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
-_SPARE_ROWS = 20
-_ROUNDS = (0, 1)
-_BALLOT_LABELS = dict(
-    zip((spec.name for spec in dataclasses.fields(StatedBallots)), (N_("Voters"), N_("Blank"), N_("Null")), strict=True)
-)
 
-
-def open_result_dialog(
-    location: MinutesLocation, fact: AwaitedFact | ResolutionFact | ElectionFact | OfficeElectionRow
-) -> None:
-    """Open the boxes of a vote or an election that has no result yet, or an election to offices."""
-    if isinstance(fact, OfficeElectionRow) or (isinstance(fact, AwaitedFact) and fact.fills_offices):
-        open_offices_dialog(location)
-    elif isinstance(fact, AwaitedFact):
+def open_result_dialog(location: MinutesLocation, fact: AwaitedFact | ResolutionFact | ElectionFact) -> None:
+    """Open the boxes of a vote or an election that has no result yet."""
+    if isinstance(fact, AwaitedFact):
         (open_election_dialog if fact.is_election else open_vote_count_dialog)(location)
     elif isinstance(fact, ElectionFact):
         open_election_dialog(location, fact.id)
@@ -63,151 +40,18 @@ def open_result_dialog(
         open_vote_count_dialog(location, fact)
 
 
-def open_offices_dialog(location: MinutesLocation) -> None:
-    """Open the form of the election to offices of the agenda item under the cursor."""
-    open_office_election_dialog(location.parent, location.meeting_id, location.item_id, spot=location.spot)
-
-
 def open_election_dialog(location: MinutesLocation, election_id: int | None = None) -> None:
-    """Load the people and committees, then open a dialog to type up an election or correct ``election_id``."""
-    app = location.context.opened
-
-    def load(_progress: object) -> tuple[Any, ...]:
-        election = None if election_id is None else app.voting.election(election_id)
-        return election, app.committees.committees(), app.committees.person_choices()
-
-    act(location.context, load, on_done=lambda loaded: _ElectionForm(location, *loaded).open(), owner=location.parent)
-
-
-class _ElectionForm:
-    """Fill a fact dialog with one line per candidate; each filled line reveals an empty one."""
-
-    def __init__(
-        self,
-        location: MinutesLocation,
-        election: ElectionRow | None,
-        committees: Sequence[CommitteeRow],
-        people: Sequence[CommitteePersonChoice],
-    ) -> None:
-        self._location, self._election, self._people = location, election, people
-        self._candidates = [row for row in election.candidates if row.withdrawn_at is None] if election else []
-        item = next((item for item in location.page.facts.items if item.id == location.item_id), None)
-        self._dialog = location.build_dialog(
-            _("Election"), election.title if election else item.title if item else "", 620
-        )
-        form = self._form = self._dialog.form
-        self._bodies = _list_bodies(committees, is_assembly=location.page.facts.kind in ASSEMBLIES)
-        form.add("body_id", _("Elected to"), ComboField(self._bodies), 8)
-        form.add("seats", _("Seats to fill"), CountEdit(minimum=1, max_digits=3), 4)
-        form.add("is_unanimous", _("Without figures"), QCheckBox(_("Unanimously")), 4)
-        add_procedure_field(self._dialog, 4)
-        form.add("has_second_round", _("Second round"), QCheckBox(_("Yes")), 4)
-        self._fields = [self._add_line(index) for index in range(len(self._candidates) + _SPARE_ROWS)]
-        for round_ in _ROUNDS:
-            for key, label in _BALLOT_LABELS.items():
-                text = _("{label}, second round", label=_(label)) if round_ else _(label)
-                form.add(f"{key}_{round_}", text, CountEdit(minimum=0, max_digits=6), 4)
-        form.changed.connect(lambda _key: self._show_lines())
-        if election is not None or (item is not None and item.awaited is not None):
-            add_removal_actions(self._dialog, location, election_id=election.id if election else None)
-
-    def _add_line(self, index: int) -> OfficerField:
-        field = OfficerField()
-        field.set_choices(self._people)
-        self._form.add(f"person_{index}", _("Candidate"), field, 6, check=field.check)
-        self._form.add(f"elected_{index}", _("Result"), QCheckBox(pgettext("candidate", "Elected")), 2)
-        for round_, label in zip(_ROUNDS, (_("Votes"), _("2nd round")), strict=True):
-            self._form.add(f"votes_{index}_{round_}", label, CountEdit(minimum=0, max_digits=6), 2)
-        field.textChanged.connect(lambda _text: self._show_lines())
-        return field
-
-    def _show_lines(self) -> None:
-        fields, has_second = self._form.fields, self._form.value("has_second_round")
-        last = max((index for index, field in enumerate(self._fields) if field.text()), default=-1)
-        for index in range(len(self._fields)):
-            for key in (f"person_{index}", f"elected_{index}", f"votes_{index}_0"):
-                fields[key].setVisible(index <= last + 1)
-            fields[f"votes_{index}_1"].setVisible(index <= last + 1 and has_second)
-        for key in _BALLOT_LABELS:
-            fields[f"{key}_1"].setVisible(has_second)
-
-    def open(self) -> None:
-        location, election = self._location, self._election
-        draft = ("election", election.id) if election else ("new election", location.item_id)
-        call = location.context.opened.minutes.type_up_election
-        focus_key = "votes_0_0" if self._candidates else "person_0"
-        self._dialog.open_with(
-            location.build_draft_name(*draft), self._get_values(), self._build_command, call, focus_key
-        )
-        self._show_lines()
-        if election is None and location.page.facts.kind is not MeetingKind.COMMISSION:
-            self._dialog.announce = lambda: location.context.notify(
-                _("The election is recorded. Were officers elected too?"),
-                undo=True,
-                action=_("Election of officers…"),
-                on_action=lambda: open_office_election_dialog(location.parent, location.meeting_id),
-            )
-
-    def _get_values(self) -> dict[str, Any]:
-        values: dict[str, Any] = {f"elected_{index}": True for index in range(len(self._fields))}
-        if (election := self._election) is None:
-            return values | {"body_id": self._bodies[0][0]}
-        stated = StatedResult.from_json(election.stated) or StatedResult()
-        by_id = {(person.person_id, person.organisation_id): person for person in self._people}
-        for index, candidate in enumerate(self._candidates):
-            values[f"person_{index}"] = by_id.get((candidate.person_id or 0, candidate.organisation_id), candidate.name)
-            is_unopposed = not election.is_closed and len(self._candidates) <= election.seats
-            values[f"elected_{index}"] = is_unopposed or candidate.elected_in is not None
-            for round_ in election.round_rows:
-                values[f"votes_{index}_{round_.number - 1}"] = round_.votes.get(candidate.id)
-        for round_ in election.round_rows:
-            values |= {f"{key}_{round_.number - 1}": getattr(round_, key) or None for key in _BALLOT_LABELS}
-        return values | {
-            "body_id": election.body_id,
-            "seats": election.seats if election.vacant else None,
-            "is_unanimous": stated.is_unanimous,
-            "method": stated.method.value if stated.method else None,
-            "has_second_round": any(round_.number > 1 for round_ in election.round_rows),
-        }
-
-    def _build_command(self, typed: dict[str, Any]) -> TypeUpElection:
-        rounds, candidates = _ROUNDS if typed["has_second_round"] else _ROUNDS[:1], []
-        for index, field in enumerate(self._fields):
-            if problem := field.ambiguity_message():
-                raise ValidationError({f"person_{index}": UserError("{problem}", problem=problem)})
-            person, votes = typed[f"person_{index}"], tuple(typed[f"votes_{index}_{round_}"] for round_ in rounds)
-            if person:
-                candidates.append(
-                    StatedCandidate(
-                        person=person if isinstance(person, str) else person.person_id,
-                        organisation_id=None if isinstance(person, str) else person.organisation_id,
-                        votes=votes,
-                        is_elected=typed[f"elected_{index}"],
-                    )
-                )
-        body, location = typed["body_id"], self._location
-        return TypeUpElection(
-            meeting_id=location.meeting_id,
-            election_id=self._election.id if self._election else None,
-            agenda_item_id=location.item_id,
-            body_id=body if isinstance(body, int) else CommitteeKind(body),
-            seats=typed["seats"],
-            candidates=tuple(candidates),
-            rounds=tuple(
-                StatedBallots(**{key: typed[f"{key}_{round_}"] for key in _BALLOT_LABELS}) for round_ in rounds
-            ),
-            stated=read_stated_result(typed),
-            spot=None if self._election else location.spot,
-        )
-
-
-def _list_bodies(committees: Sequence[CommitteeRow], *, is_assembly: bool) -> list[tuple[int | str, str]]:
-    """List the committees to elect to, the likeliest first. A missing board or bureau is offered by its kind."""
-    options: list[tuple[int | str, str]] = []
-    for kind in (CommitteeKind.BOARD, CommitteeKind.BUREAU)[:: 1 if is_assembly else -1]:
-        options += [(row.id, row.name) for row in committees if row.kind is kind] or [(kind.value, _(kind.label))]
-    others = (CommitteeKind.BOARD, CommitteeKind.BUREAU, CommitteeKind.ASSEMBLY)
-    return options + [(row.id, row.name) for row in committees if row.kind not in others]
+    """Open the dialog of a new election at the cursor, or of ``election_id``."""
+    is_awaited = any(item.awaited for item in location.page.facts.items if item.id == location.item_id)
+    add_actions = partial(add_removal_actions, location=location, election_id=election_id)
+    election_dialog.open_election_dialog(
+        location.parent,
+        location.meeting_id,
+        location.item_id,
+        election_id,
+        spot=location.spot,
+        add_actions=add_actions if election_id or is_awaited else None,
+    )
 
 
 def open_topic_dialog(location: MinutesLocation, item_id: int | None = None) -> FactDialog:

@@ -27,6 +27,7 @@ from secretariat.features.meetings.minutes.rules.completeness_checks import is_f
 from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, ResolutionFact, RoundFact
 from secretariat.features.meetings.rows import AgendaRow
 from secretariat.features.meetings.ui.agenda_item_fields import format_majority_hint
+from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.voting.commands import RecordRound
@@ -380,6 +381,11 @@ def iter_election_corrections(fact: ElectionFact) -> Iterator[Correction]:
         yield (
             _("End of the mandates"),
             partial(open_mandate_end_dialog, election_id=fact.id, ends_on=fact.mandate_ends_on),
+        )
+    if fact.elected and fact.is_ended:
+        yield (
+            _("Offices and departures"),
+            lambda location: open_election_dialog(location.parent, location.meeting_id, election_id=fact.id),
         )
 
 

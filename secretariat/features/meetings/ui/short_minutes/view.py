@@ -25,7 +25,7 @@ from secretariat.features.meetings.routes import MinuteBookRoute, SendShortMinut
 from secretariat.features.meetings.short_minutes.documents import format_document_title, format_file_stem
 from secretariat.features.meetings.short_minutes.rows import MinutesBody, ShortMinutesPage
 from secretariat.features.meetings.short_minutes.rules import DECISION_MARK, TODO_MARK, TodoLine, read_todos
-from secretariat.features.meetings.ui.office_election_dialog import open_office_election_dialog
+from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.shared.conflict_strip import TextConflictStrip
 from secretariat.features.meetings.ui.short_minutes.autosave import ShortMinutesAutosaver
 from secretariat.features.meetings.ui.short_minutes.text_edit import ShortMinutesEdit
@@ -198,7 +198,7 @@ class ShortMinutesView(Page):
         self.people.show_people(content.people, allows_proxies=page.allows_proxies)
         self.followed.show_tasks(content)
         is_locked = page.is_finished and not saver.is_correcting
-        has_members = any(not person.is_guest for person in content.people)
+        has_members = not page.lists_only_officers and any(not person.is_guest for person in content.people)
         question = format_members_question(self._get_committee_kind())
         self.question.set_result("info", "" if has_members or page.versions else question)
         self.warning.set_result("warn", self._field_error or saver.problem)
@@ -393,7 +393,8 @@ class ShortMinutesView(Page):
             )
         if not page.is_finished and page.content.body.kind is not MeetingKind.COMMISSION:
             menu.addAction(
-                _("Election of officers…"), lambda: self._when_saved(partial(open_office_election_dialog, self))
+                _("Election of officers…"),
+                lambda: self._when_saved(partial(open_election_dialog, self, election_id=page.election_id)),
             )
         if page.meeting_id is not None:
             menu.addAction(_("See the meeting’s details"), self.left.emit)

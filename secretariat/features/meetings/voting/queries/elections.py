@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -49,7 +49,6 @@ from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules import Gender, State, infer_gender
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
-_OUTGOING_MONTHS = 6  # Such a mandate ends closer to this annual assembly than to the next.
 _MAX_MANDATE_GAP_DAYS = 62
 """Longest gap between successive mandates; assemblies do not fall on the same date each year."""
 
@@ -84,6 +83,8 @@ def compute_mandate_end(election: Election, meeting: Meeting, body: Committee) -
 
     Returns None if there is neither a set date nor a term.
     """
+    if election.ends_at_next_assembly:
+        return None
     return election.mandate_ends_on or (add_months(meeting.held_on, body.term_months) if body.term_months else None)
 
 
@@ -211,7 +212,9 @@ def compute_candidate_warnings(
     members = {candidate.id: candidate.organisation_id or candidate.person_id for candidate in running}
     party_ids = [party_id for party_id in members.values() if party_id is not None]
     membership_warnings = _check_memberships(session, statutes, party_ids, meeting.held_on, today)
-    seat_holder_ids = load_seated_organisation_ids(session, election.body_id, meeting.held_on)
+    seat_holder_ids = load_seated_organisation_ids(
+        session, election.body_id, meeting.held_on, {candidate.person_id for candidate in running}
+    )
     groups = _load_group_ids(session, [*party_ids, *seat_holder_ids])
     seated = find_conflicting_mandates(session, meeting, election)
     due_on = meeting.candidacies_due_on
@@ -294,15 +297,8 @@ def _check_seat_limits(
 
 
 def is_outgoing(mandate: Mandate, day: date) -> bool:
-    """Return whether a running mandate is due to end within six months after a date.
-
-    Assembly dates vary from year to year, so a re-election on that date ends such a mandate. It also ends a mandate
-    entered without any date.
-    """
-    end, is_running = mandate.planned_end_on, mandate.ended_on is None and mandate.starts_on < day
-    if end is None:
-        return is_running and mandate.starts_on == SINCE_ALWAYS
-    return is_running and day < end <= add_months(day, _OUTGOING_MONTHS)
+    """Return whether a mandate would run past a date, so that a re-election on that date ends and renews it."""
+    return mandate.ended_on is None and mandate.starts_on < day < (mandate.planned_end_on or date.max)
 
 
 def find_conflicting_mandates(session: Session, meeting: Meeting, election: Election) -> dict[int | None, Reason]:
@@ -387,12 +383,14 @@ def count_successive_mandates(session: Session, body_id: int, person_id: int, on
     return count
 
 
-def load_seated_organisation_ids(session: Session, body_id: int, held_on: date) -> list[int | None]:
-    """Load the organisation id, or None, of each committee seat that stays occupied after a meeting."""
+def load_seated_organisation_ids(
+    session: Session, body_id: int, held_on: date, excluded_ids: Collection[int | None]
+) -> list[int | None]:
+    """Load the organisation id, or None, of each elected seat that stays occupied, except those of some people."""
     return [
         seat.organisation_id
         for seat in load_mandates_in_office(session, body_id, held_on)
-        if (end := get_mandate_end(seat.planned_end_on, seat.ended_on)) is None or end > held_on
+        if seat.body_id == body_id and seat.person_id not in excluded_ids and (seat.last_on or date.max) > held_on
     ]
 
 

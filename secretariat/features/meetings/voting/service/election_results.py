@@ -7,18 +7,12 @@ from sqlalchemy import select
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association import queries as association_queries
-from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees import queries as committee_queries
-from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.rules import MandateOrigin
+from secretariat.features.committees.models import Committee
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.offices.mandate_sync import reapply_office_elections
-from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.offices.mandate_sync import check_seats_allowed, reapply_elections
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.service.resolution_setup import add_resolution, delete_resolution
 from secretariat.features.meetings.voting.service.vote_reset import (
@@ -26,14 +20,6 @@ from secretariat.features.meetings.voting.service.vote_reset import (
     VotesAlreadyCountedError,
     has_cast_votes,
 )
-
-
-class CandidatePersonRequiredError(UserError):
-    """Raised when an elected candidate has no person to hold the seat."""
-
-
-class SeatNotAllowedError(UserError):
-    """Raised when a winner already has a mandate, or the organisation has reached its seat limit."""
 
 
 def end_started_elections(unit: WriteUnit, meeting: Meeting) -> None:
@@ -46,69 +32,12 @@ def end_started_elections(unit: WriteUnit, meeting: Meeting) -> None:
 
 def end_election(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple[int, ...]:
     """Close an election, create the winners' mandates from the meeting's date and return their ids."""
-    with reapply_office_elections(unit, meeting.held_on):
-        return _grant_mandates(unit, meeting, election)
-
-
-def _grant_mandates(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple[int, ...]:
-    body = unit.get(Committee, election.body_id)
-    end = election_queries.compute_mandate_end(election, meeting, body)
-    mandate_ids = []
-    for candidate in filter(keeps_seat, election_queries.load_candidates(unit.session, election.id)):
-        if candidate.mandate_id is not None:  # A result typed up afterwards is being corrected.
-            continue
-        _end_outgoing_mandates(unit, meeting, candidate, body)
-        _check_seat_allowed(unit, meeting, election, candidate, body)
-        mandate = Mandate(
-            body_id=body.id,
-            person_id=candidate.person_id,
-            organisation_id=candidate.organisation_id,
-            starts_on=meeting.held_on,
-            planned_end_on=end,
-            origin=MandateOrigin.ELECTED,
-            lot=election.lot,
-        )
-        candidate.mandate_id = unit.add(mandate).id
-        mandate_ids.append(candidate.mandate_id)
-    election.is_closed = True
-    return tuple(mandate_ids)
-
-
-def _end_outgoing_mandates(unit: WriteUnit, meeting: Meeting, candidate: Candidate, body: Committee) -> None:
-    for mandate in committee_queries.load_committee_mandates(unit.session, body.id):
-        if mandate.person_id == candidate.person_id and election_queries.is_outgoing(mandate, meeting.held_on):
-            mandate.ended_on = meeting.held_on
-
-
-def _check_seat_allowed(
-    unit: WriteUnit, meeting: Meeting, election: Election, candidate: Candidate, body: Committee
-) -> None:
-    """Check that a winner is a person, has no overlapping mandate and respects the organisation's limit."""
-    if candidate.person_id is None:
-        raise CandidatePersonRequiredError(
-            N_("{name} is elected, but a seat must be held by a person. Name that person, or withdraw the candidacy."),
-            name=candidate.name,
-        )
-    if reason := election_queries.find_conflicting_mandates(unit.session, meeting, election).get(candidate.person_id):
-        raise SeatNotAllowedError(
-            N_("In “{body}”, {person} {reason}."),
-            body=body.name,
-            person=candidate.name,
-            reason=format_reasons((reason,)),
-        )
-    limit = association_queries.load_statutes_on(
-        unit.session, MeetingKind.BOARD, meeting.held_on
-    ).seats_per_organisation
-    if candidate.organisation_id is None or limit is None:
-        return
-    organisation_ids = election_queries.load_seated_organisation_ids(unit.session, election.body_id, meeting.held_on)
-    if organisation_ids.count(candidate.organisation_id) >= limit:
-        raise SeatNotAllowedError(
-            N_("{organisation} already has the maximum number of seats ({limit}). Withdraw the candidacy of {person}."),
-            organisation=candidate.organisation or candidate.name,
-            limit=limit,
-            person=candidate.name,
-        )
+    with reapply_elections(unit, meeting.held_on):
+        check_seats_allowed(unit, meeting, election)
+        election.is_closed = True
+    return tuple(
+        row.mandate_id for row in election_queries.load_candidates(unit.session, election.id) if row.mandate_id
+    )
 
 
 class InvalidSlateError(UserError):

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QAbstractButton, QApplication
+from PySide6.QtWidgets import QApplication
 
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
@@ -16,11 +16,10 @@ from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
-from tests.helpers.ui.minutes_editor_steps import editor_text
+from tests.helpers.ui.minutes_editor_steps import editor_text, submit_fact_dialog
 from tests.helpers.ui.windows import settle
 
 
@@ -28,14 +27,15 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     app = bootstrap.new_association(home / "club.secretariat", Settings(actor="Catherine Bertin"))
     create_club(app)
     add_person(app, "Anne Allain", civility="Madame")
-    add_person(app, "Bruno Caron", civility="Monsieur")
+    treasurer_id = add_person(app, "Bruno Caron", civility="Monsieur")
     add_person(app, "Anne Denis")
     leaving_id = add_person(app, "Yves Briand")
-    app.committees.name_officers(NameOfficers(officers=((MandateFunction.MEMBER, leaving_id),)))
+    app.committees.name_officers(
+        NameOfficers(officers=((MandateFunction.MEMBER, leaving_id), (MandateFunction.TREASURER, treasurer_id)))
+    )
     held_on = app.today - timedelta(days=11)
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
-    board_item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection du conseil"))
-    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection du bureau"))
+    item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection des dirigeants"))
     app.close_without_backup()
     window.open_target(str(home / "club.secretariat"))
     settle(window)
@@ -44,28 +44,16 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     view = window.findChildren(MeetingsPage)[0].minutes
     view.begin_writing()
     settle(window)
-    view.text.go_to_fact(f"awaited {board_item_id}")
+    view.text.go_to_fact(f"awaited {item_id}")
     next(addition for addition in view.missing.additions.suggestions if addition.text == "Élection").take()
     settle(window)
-    (election,) = (child for child in window.findChildren(FactDialog) if child.isVisible())
-    election.form.fields["person_0"].control.setText("Anne")
-    election.form.fields["person_1"].control.setText("Bruno C")
-    election.submit()
-    settle(window)
-    assert election.form.invalid_keys() == ("person_0",)
-    election.form.fields["person_0"].control.setText("Anne A")
-    election.submit()
-    settle(window)
-    assert "sont élus au conseil d’administration." in editor_text(view)
-    (offer,) = (
-        child
-        for child in window.findChildren(QAbstractButton)
-        if child.isVisible() and child.text() == "Élection du bureau…"
-    )
-    offer.click()
-    settle(window)
-    (dialog,) = (child for child in window.findChildren(FormDialog) if child.isVisible())
-    president = dialog.form.fields["president"].control
+    (dialog,) = (child for child in window.findChildren(FactDialog) if child.isVisible())
+    fields = dialog.form.fields
+    assert not fields["body_id"].isVisible()
+    president = fields["person_0"].control
+    president.setText("Anne")
+    dialog.submit()
+    assert dialog.form.invalid_keys() == ("person_0",)
     president.setText("An A")
     assert president.value().name == "Anne Allain"
     president.setText("Anne")
@@ -80,17 +68,18 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     QTest.keyClicks(president, "Anne A")
     QTest.keyClick(QApplication.activePopupWidget() or president, Qt.Key.Key_Tab)
     assert president.text() == "Anne Allain"
-    stays = dialog.form.fields[f"stays_{leaving_id}"].control
-    assert stays.isVisible()
-    assert stays.isChecked()
-    stays.setChecked(False)
-    dialog.form.fields["treasurer"].control.setText("Bruno Caron")
-    QTest.keyClick(dialog.form.fields["is_unanimous"].control, Qt.Key.Key_Space)
-    dialog.record.click()
+    assert fields[f"result_of_{leaving_id}"].control.currentText() == "Reste"
+    fields[f"result_of_{leaving_id}"].control.setCurrentText("Sortant(e)")
+    fields[f"result_of_{treasurer_id}"].control.setCurrentText("Réélu(e)")
     settle(window)
-    assert (
-        "L’assemblée élit à l’unanimité Mme Anne Allain comme présidente et M. Bruno Caron comme trésorier. "
-        "Les personnes élues acceptent leurs fonctions."
-    ) in editor_text(view)
+    submit_fact_dialog(lambda: settle(window), office_0="Président", for_count=4, against_count=0, abstention_count=0)
+    statement = (
+        "L’assemblée réélit M. Bruno Caron comme trésorier et élit Mme Anne Allain comme présidente, par 4 voix pour. "
+    )
+    assert statement + "Yves Briand quitte ses fonctions." in editor_text(view)
+    view.text.go_to_fact(next(key for key in view.text.page.entries if key.startswith("election")))
+    view.actions_.correct_current_fact()
+    submit_fact_dialog(lambda: settle(window), is_accepted=True)
+    assert statement + "Les personnes élues acceptent leurs fonctions. Yves Briand quitte" in editor_text(view)
     assert {row.first_name for row in window.context.opened.committees.officers(None)} == {"Anne", "Bruno"}
     assert [row.changed_on for row in window.context.opened.committees.declarations()] == [held_on]

@@ -1,0 +1,362 @@
+"""Store, correct and delete an election that is entered as a result."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.officer_changes import add_person_by_name, expand_presidency, get_or_create_bureau
+from secretariat.features.committees.rules import (
+    GOVERNING_KINDS,
+    PRESIDENCY,
+    PROTOCOL_ORDER,
+    CommitteeKind,
+    MandateFunction,
+)
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.offices.mandate_sync import (
+    check_seats_allowed,
+    reapply_elections,
+    set_term,
+    take_back_seat,
+)
+from secretariat.features.meetings.offices.queries import load_sitting_members
+from secretariat.features.meetings.offices.text import is_office_election_title
+from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus
+from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.voting.models import Candidate, Election, ElectionRound, OnlineBox
+from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
+from secretariat.features.meetings.voting.rules.election_winners import (
+    Contender,
+    InconsistentCountsError,
+    RoundCount,
+    compute_round_outcome,
+    keeps_seat,
+)
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, RoundState
+from secretariat.features.meetings.voting.rules.for_against_majority import (
+    MajorityBaseTotals,
+    MajorityRule,
+    VoteTally,
+    decide_by_majority,
+)
+from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
+from secretariat.features.meetings.voting.service.election_results import delete_slate_resolution
+from secretariat.features.meetings.voting.service.election_rounds import save_round_count
+from secretariat.features.meetings.voting.service.resolution_setup import delete_placeholder_resolutions
+from secretariat.features.members.models import Party
+
+RECORDED_LIVE_MESSAGE = N_("The votes on “{title}” were recorded during the meeting. Correct their figures instead.")
+
+
+def record_election(unit: WriteUnit, meeting: Meeting, command: TypeUpElection) -> Election:
+    """Store an election and apply it to the mandates. The caller has locked the meeting."""
+    election = None if command.election_id is None else unit.load(Election, command.election_id, command.version)
+    with reapply_elections(unit, meeting.held_on):
+        if election is not None and election.is_closed and election.stated is None:
+            records = _match_counted_candidates(unit, election, command)
+        else:
+            _check_counts(unit, meeting, command)
+            election = _save_election(unit, meeting, election, command)
+            records = _save_candidates(unit, election, command)
+            _save_winners(unit, meeting, election, records, command)
+        _save_offices(unit, meeting, election, records, command)
+        set_term(unit, election, command.ends_on, ends_at_next_assembly=command.ends_at_next_assembly)
+        election.is_accepted = command.is_accepted
+        check_seats_allowed(unit, meeting, election)
+        election.is_closed = True
+    unit.touch(election)
+    return election
+
+
+def delete_election(unit: WriteUnit, meeting: Meeting, election: Election) -> None:
+    """Delete an election that was not counted live, and give the seats and offices back to their former holders."""
+    _clear_rounds(unit, election)
+    with reapply_elections(unit, meeting.held_on):
+        for candidate in election_queries.load_candidates(unit.session, election.id):
+            take_back_seat(unit, candidate)
+            unit.delete(candidate)
+        unit.delete(election)
+
+
+def _match_counted_candidates(unit: WriteUnit, election: Election, command: TypeUpElection) -> list[Candidate]:
+    candidates = election_queries.load_candidates(unit.session, election.id)
+    winners: dict[object, Candidate] = {row.person_id: row for row in candidates if keeps_seat(row)}
+    if {(typed.person, typed.is_elected) for typed in command.candidates} != {(person, True) for person in winners}:
+        raise VoteStateError(RECORDED_LIVE_MESSAGE, title=election.title)
+    return [winners[typed.person] for typed in command.candidates]
+
+
+def _clear_rounds(unit: WriteUnit, election: Election) -> None:
+    """Delete the typed rounds of an election. Raises ``VoteStateError`` if it was counted live."""
+    rounds = election_queries.load_rounds(unit.session, election.id)
+    is_live = election.stated is None and (bool(rounds) or election.is_closed)
+    if is_live or has_imported_ballots(unit.session, OnlineBox.election_id, election.id):
+        raise VoteStateError(RECORDED_LIVE_MESSAGE, title=election.title)
+    for round_ in rounds:
+        for row in (*election_queries.load_candidate_votes(unit.session, round_.id), round_):
+            unit.delete(row)
+
+
+def _check_counts(unit: WriteUnit, meeting: Meeting, command: TypeUpElection) -> None:
+    """Raise ``UserError`` if the figures exceed the known voters, or if the list lacks its majority."""
+    tally = VoteTally(
+        for_count=command.for_count or 0,
+        against_count=command.against_count or 0,
+        abstention_count=command.abstention_count or 0,
+    )
+    count = 0
+    for index, ballots in enumerate(command.rounds):
+        best = max((_get_votes(candidate, index) or 0 for candidate in command.candidates), default=0)
+        needed = max(best, tally.total) + (ballots.blank_count or 0) + (ballots.null_count or 0)
+        if ballots.ballot_count is not None and needed > ballots.ballot_count:
+            raise InconsistentCountsError(N_("There are more votes than voters. Correct the figures."))
+        count = max(count, needed, ballots.ballot_count or 0)
+    rule = MajorityRule()
+    bases = MajorityBaseTotals()
+    if count and not command.is_by_board:
+        rule = queries.build_majority_rule(queries.load_statutes_for_part(unit.session, meeting, AssemblyPart.ORDINARY))
+        moment = queries.load_attendance_at(
+            unit.session, meeting, AssemblyPart.ORDINARY, unit.now, meeting.held_on, from_list=True
+        )
+        voters = queries.load_electorate(unit.session, meeting, moment)
+        bases = queries.load_counting_rules(unit.session, meeting, rule, voters).bases
+        # The time of the vote is unknown, and some may have left since.
+        attendance = meeting_queries.load_attendance_records(unit.session, meeting.id)
+        left = (
+            row.votes
+            for row in attendance
+            if row.presence is AttendanceStatus.PRESENT and row.party_id not in voters.channels
+        )
+        present = voters.votes + sum(left)
+        if 0 < present < count:
+            raise InconsistentCountsError(
+                N_(
+                    "You entered {count} votes, but those present have only {present}. Correct the figures or the"
+                    " attendance."
+                ),
+                count=count,
+                present=present,
+            )
+    if command.for_count is not None and not decide_by_majority(tally, rule, bases, BallotChoice.FOR).is_adopted:
+        raise ValidationError(
+            {"for_count": UserError(N_("These figures elect nobody. Check the votes for and against."))}
+        )
+
+
+def _get_votes(candidate: StatedCandidate, round_index: int) -> int | None:
+    return candidate.votes[round_index] if round_index < len(candidate.votes) else None
+
+
+def _save_election(unit: WriteUnit, meeting: Meeting, election: Election | None, command: TypeUpElection) -> Election:
+    if isinstance(command.body_id, CommitteeKind):
+        body = get_or_create_bureau(unit, command.body_id)
+    else:
+        body = unit.get(Committee, command.body_id)
+    if meeting.kind is MeetingKind.COMMISSION and body.kind in GOVERNING_KINDS:
+        raise UserError(N_("Officers are elected by the assembly, the board or the executive committee."))
+    if election is None:
+        election = _build_election(unit, meeting, body, command.agenda_item_id)
+    else:
+        _clear_rounds(unit, election)
+        if (slate := queries.find_slate_resolution(unit.session, election.id)) is not None:
+            delete_slate_resolution(unit, slate)
+        if election.body_id != body.id:
+            for candidate in election_queries.load_candidates(unit.session, election.id):
+                take_back_seat(unit, candidate)
+    election.body_id = body.id
+    election.seats = command.seats or sum(candidate.is_elected for candidate in command.candidates)
+    election.kind = ElectionKind.SEVERAL
+    election.stated = command.stated.to_json()
+    election.is_secret = bool(command.stated.is_secret)
+    election.is_by_board = command.is_by_board and meeting.kind in ASSEMBLIES
+    election.for_count = command.for_count
+    election.against_count = command.against_count
+    election.abstention_count = command.abstention_count
+    return unit.add(election)
+
+
+def _build_election(unit: WriteUnit, meeting: Meeting, body: Committee, item_id: int | None) -> Election:
+    title = body.name
+    if body.kind is CommitteeKind.BUREAU:
+        title = _("Election of officers")
+        item_id = item_id or _find_waiting_item(unit, meeting)
+    if item_id is not None:
+        title = unit.get(MeetingAgendaItem, item_id).title
+        delete_placeholder_resolutions(unit, meeting.id, item_id)
+    tie_break = meeting_queries.load_meeting_statutes(unit.session, meeting).tie_break
+    return Election(meeting_id=meeting.id, agenda_item_id=item_id, title=title, tie_break=tie_break)
+
+
+def _find_waiting_item(unit: WriteUnit, meeting: Meeting) -> int | None:
+    done = set(unit.session.scalars(select(Election.agenda_item_id).where(Election.meeting_id == meeting.id)))
+    items = meeting_queries.load_agenda_records(unit.session, meeting.id)
+    return next((item.id for item in items if item.id not in done and is_office_election_title(item.title)), None)
+
+
+def _save_candidates(unit: WriteUnit, election: Election, command: TypeUpElection) -> list[Candidate]:
+    """Make the election's candidates those of the command, and return their records in the same order."""
+    former = [row for row in election_queries.load_candidates(unit.session, election.id) if row.withdrawn_at is None]
+    records = []
+    for typed in command.candidates:
+        person = (
+            add_person_by_name(unit, typed.person) if isinstance(typed.person, str) else unit.get(Party, typed.person)
+        )
+        record = next((row for row in former if row.person_id == person.id), None)
+        record = record or Candidate(election_id=election.id, person_id=person.id)
+        if record.organisation_id != typed.organisation_id:
+            take_back_seat(unit, record)
+        member_id = typed.organisation_id or person.id
+        record.name = person.name
+        record.born_on = record.born_on or person.born_on
+        record.joined_on = election_queries.load_join_dates(unit.session, [member_id]).get(member_id)
+        record.organisation_id = typed.organisation_id
+        record.organisation = unit.get(Party, typed.organisation_id).name if typed.organisation_id else ""
+        records.append(unit.add(record))
+    for record in former:
+        if record not in records:
+            take_back_seat(unit, record)
+            unit.delete(record)
+    return records
+
+
+def _save_winners(
+    unit: WriteUnit, meeting: Meeting, election: Election, records: list[Candidate], command: TypeUpElection
+) -> None:
+    """Store the rounds and who won in each. Ask if the scores contradict the winners that were named."""
+    counts = _save_rounds(unit, election, records, command)
+    won_in = {
+        record.id: max((number for number, count in counts.items() if record.id in count.votes), default=1)
+        for record, typed in zip(records, command.candidates, strict=True)
+        if typed.is_elected
+    }
+    if command.is_scored:
+        computed = _compute_winners(unit, meeting, election, records, counts, won_in)
+        question = ActionQuestion(
+            title=_("Who was elected?"),
+            text=_(
+                "The votes entered give another result. They elect: {names}.",
+                names=format_list([record.name for record in records if record.id in computed]) or "—",
+            ),
+            proposed=_("Follow the votes"),
+            alternative=_("Keep the result entered"),
+        )
+        if len(won_in) > election.seats or computed.keys() == won_in.keys() or not chooses_alternative(question):
+            won_in = computed
+    election.seats = command.seats or len(won_in)
+    for record in records:
+        record.elected_in = won_in.get(record.id)
+        if record.elected_in is None:
+            take_back_seat(unit, record)
+
+
+def _compute_winners(
+    unit: WriteUnit,
+    meeting: Meeting,
+    election: Election,
+    records: list[Candidate],
+    counts: Mapping[int, RoundCount],
+    named: Mapping[int, int],
+) -> dict[int, int]:
+    """Return the winning round by candidate id. The ``named`` winners settle what the figures leave open."""
+    statutes = meeting_queries.load_meeting_statutes(unit.session, meeting)
+    won_in: dict[int, int] = {}
+    for number, count in counts.items():
+        seats = election.seats - len(won_in)
+        running = [record for record in records if record.id not in won_in]
+        if not count.ballot_count and number < max(counts):  # The absolute majority is unknown.
+            running = [record for record in running if named.get(record.id) == number]
+        outcome = compute_round_outcome(
+            (copy_fields(Contender, record) for record in running),
+            count,
+            kind=election.kind,
+            seats=seats,
+            number=number,
+            rounds=max(election.rounds, *counts),
+            is_first_absolute=statutes.first_round_is_absolute and count.ballot_count > 0,
+            tie_break=election.tie_break,
+        )
+        won_in |= dict.fromkeys(outcome.elected, number)
+        if outcome.tie is not None:
+            preferred = [id_ for id_ in outcome.tie.contender_ids if named.get(id_) == number]
+            if len(preferred) > outcome.tie.seats:
+                names = format_list([record.name for record in records if record.id in preferred])
+                raise InconsistentCountsError(N_("{names} are tied. Say who was not elected."), names=names)
+            won_in |= dict.fromkeys(preferred, number)
+    return won_in
+
+
+def _save_rounds(
+    unit: WriteUnit, election: Election, records: list[Candidate], command: TypeUpElection
+) -> dict[int, RoundCount]:
+    """Store the rounds that have figures and return them by number. Their time of typing is never printed."""
+    counts = {}
+    for index, ballots in enumerate(command.rounds):
+        votes = {
+            record.id: count
+            for record, typed in zip(records, command.candidates, strict=True)
+            if (count := _get_votes(typed, index)) is not None
+        }
+        if votes or ballots.ballot_count:
+            round_ = ElectionRound(
+                election_id=election.id, number=index + 1, state=RoundState.CLOSED, opened_at=unit.now
+            )
+            counts[index + 1] = RoundCount(
+                ballot_count=ballots.ballot_count or 0,
+                blank_count=ballots.blank_count or 0,
+                null_count=ballots.null_count or 0,
+                votes=votes,
+            )
+            save_round_count(unit, unit.add(round_), counts[index + 1])
+    return counts
+
+
+def _save_offices(
+    unit: WriteUnit, meeting: Meeting, election: Election, records: list[Candidate], command: TypeUpElection
+) -> None:
+    """Store the offices won and who leaves. Ask about those who stay although another person takes their office."""
+    body = unit.get(Committee, election.body_id)
+    sitting = {member.person_id: member for member in load_sitting_members(unit.session, body, meeting.held_on)}
+    for record, typed in zip(records, command.candidates, strict=True):
+        record.functions = [office.value for office in PROTOCOL_ORDER if office in typed.offices]
+        record.title = collapse_spaces(typed.title)
+        record.replaces_offices = typed.replaces_offices
+        record.is_newcomer = typed.is_newcomer
+        member = sitting.get(record.person_id or 0)
+        won = set(typed.offices) - {MandateFunction.MEMBER}
+        is_same = member is not None and won <= set(member.offices) and record.title in ("", member.title)
+        record.is_reelected = is_same and not typed.is_newcomer
+    filled = [office for record in records if keeps_seat(record) for office in record.offices]
+    if MandateFunction.PRESIDENT in filled and sum(office in PRESIDENCY for office in filled) > 1:
+        raise UserError(N_("Several people share the presidency. Choose “Co-president” for each of them."))
+    leaving_ids = sorted(command.leaving_ids)
+    staying_ids = []
+    for person_id in sorted(command.staying_ids & sitting.keys()):
+        member = sitting[person_id]
+        if not member.offices or not expand_presidency(set(filled)).issuperset(member.offices):
+            continue
+        question = ActionQuestion(
+            title=_("Does {name} remain a member?", name=member.name),
+            text=_("Another person is elected to the office “{title}”.", title=member.title),
+            proposed=_("Keep as a member"),
+            alternative=_("End the mandate"),
+        )
+        if person_id not in (election.staying_ids or ()) and chooses_alternative(question):
+            leaving_ids.append(person_id)
+        else:
+            staying_ids.append(person_id)
+    election.leaving_ids = leaving_ids
+    election.staying_ids = staying_ids

@@ -1,0 +1,346 @@
+"""Enter or correct the result of an election: who stays, who leaves, who is elected, and by what vote."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from datetime import date
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QCheckBox, QComboBox, QLineEdit, QWidget
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.features.committees.rules import (
+    PROTOCOL_ORDER,
+    CommitteeKind,
+    MandateFunction,
+    format_offices_title,
+    parse_offices,
+)
+from secretariat.features.committees.ui.shared.officers_dialog import find_page
+from secretariat.features.committees.ui.shared.person_field import OfficerField
+from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
+from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices, SittingMember
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.voting.rows import ElectionRow
+from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
+from secretariat.features.meetings.voting.rules.enums import VoteProcedure
+from secretariat.features.meetings.voting.rules.stated_result import StatedResult
+from secretariat.features.members.rules import Gender
+from secretariat.ui.actions import act
+from secretariat.ui.widgets.count_and_money_fields import CountEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_SPARE_LINES = 24
+_ROUNDS = (0, 1)
+_MAIN_OFFICES = (MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY)
+_BALLOT_LABELS = {"ballot_count": N_("Voters"), "blank_count": N_("Blank"), "null_count": N_("Null")}
+_COUNT_LABELS = {"for_count": N_("For"), "against_count": N_("Against"), "abstention_count": N_("Abstentions")}
+_COPIED_KEYS = (*_COUNT_LABELS, "is_by_board", "is_accepted", "ends_at_next_assembly")
+
+
+class _Result(enum.StrEnum):
+    STAYS = "stays"
+    ELECTED = "elected"
+    NEWCOMER = "newcomer"
+    NOT_ELECTED = "not_elected"
+    LEAVES = "leaves"
+
+
+class _OfficeField(QComboBox):
+    """Choose a usual office, or type another one."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setEditable(True)
+        self.setInsertPolicy(QComboBox.InsertPolicy.NoInsert)
+        self.addItem("")
+        self.addItems(
+            [format_offices_title([office], "") for office in PROTOCOL_ORDER if office is not MandateFunction.LEADER]
+        )
+
+    def value(self) -> str:
+        return self.currentText().strip()
+
+    def set_value(self, value: str | None) -> None:
+        self.setEditText(value or "")
+
+    def wheelEvent(self, event: Any) -> None:
+        event.ignore()  # The wheel scrolls the form.
+
+
+def open_election_dialog(
+    owner: QWidget,
+    meeting_id: int,
+    item_id: int | None = None,
+    election_id: int | None = None,
+    *,
+    spot: MinutesPosition | None = None,
+    add_actions: Callable[[FactDialog], None] | None = None,
+) -> None:
+    """Open the dialog on a new election, or on ``election_id``. ``add_actions`` replaces its removal button."""
+    context = find_page(owner).context
+    service = context.opened.minutes
+
+    def show(choices: ElectionChoices) -> None:
+        dialog = FactDialog(context, owner, _("Election"), choices.title, height=640, width=880)
+        form = _ElectionForm(dialog.form, choices, context.today)
+        if add_actions is not None and not form.is_counted:
+            add_actions(dialog)
+        elif election_id is not None and not form.is_counted:
+            remove = partial(service.drop_result, meeting_id, None, election_id=election_id)
+            dialog.add_secondary_action(_("Remove this election"), remove)
+        draft_name = f"election result:{meeting_id}:{election_id or 0}:{item_id or 0}"
+        dialog.open_with(
+            draft_name, form.initial_values, partial(form.build_command, spot), service.type_up_election, "person_0"
+        )
+        form.show_fields()
+
+    act(
+        context, lambda _progress: service.election_choices(meeting_id, item_id, election_id), on_done=show, owner=owner
+    )
+
+
+class _ElectionForm:
+    """Fill a form with a line per person in office, then per other candidate; a filled line reveals an empty one."""
+
+    def __init__(self, form: FormWidget, choices: ElectionChoices, today: Callable[[], date]) -> None:
+        election = choices.election
+        self._form = form
+        self._choices = choices
+        # The winners and figures of a live count are not typed again.
+        self.is_counted = election is not None and election.is_closed and election.stated is None
+        candidates = election.active_candidates if election else ()
+        self._candidates = [row for row in candidates if keeps_seat(row) or not self.is_counted]
+        self._members = {f"of_{row.person_id}": row for body in reversed(choices.bodies) for row in body.members}
+        self._people: dict[str, OfficerField] = {}
+        self._least_lines = 1
+        self.initial_values: dict[str, Any] = {"body_id": choices.bodies[0].key}
+        form.add("body_id", _("Elected to"), ComboField([(body.key, body.name) for body in choices.bodies]))
+        for line, member in self._members.items():
+            self._add_member(line, member)
+        for index in range(len(self._candidates) + _SPARE_LINES):
+            self._add_candidate(str(index))
+        self._add_vote_fields(today)
+        if election is not None:
+            self._load_election(election)
+        elif choices.bodies[0].kind is CommitteeKind.BUREAU and not choices.bodies[0].members:
+            self._least_lines = len(_MAIN_OFFICES)
+            self.initial_values |= {f"office_{index}": _(office.label) for index, office in enumerate(_MAIN_OFFICES)}
+        form.changed.connect(lambda _key: self.show_fields())
+
+    def _add_member(self, line: str, member: SittingMember) -> None:
+        name = QLineEdit(member.name)
+        name.setReadOnly(True)
+        name.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        self._form.add(f"person_{line}", _("In office"), name, 4)
+        results = [
+            (_Result.STAYS, _("Term over") if member.is_expired else _("Stays on")),
+            (_Result.ELECTED, _("Re-elected")),
+            (_Result.LEAVES, _("Steps down")),
+        ]
+        if member.is_undated:
+            results.append((_Result.NEWCOMER, _("Elected for the first time")))
+        self._add_result_fields(line, results)
+        self.initial_values[f"office_{line}"] = member.title
+
+    def _add_candidate(self, line: str) -> None:
+        field = OfficerField()
+        field.set_choices(self._choices.people)
+        field.setReadOnly(self.is_counted)
+        field.textChanged.connect(lambda _text: self.show_fields())
+        self._people[line] = field
+        self._form.add(f"person_{line}", _("Candidate"), field, 4, check=field.check)
+        self._add_result_fields(
+            line, [(_Result.ELECTED, pgettext("candidate", "Elected")), (_Result.NOT_ELECTED, _("Not elected"))]
+        )
+
+    def _add_result_fields(self, line: str, results: list[tuple[_Result, str]]) -> None:
+        self._form.add(f"office_{line}", pgettext("mandate", "Function"), _OfficeField(), 3)
+        self._form.add(f"result_{line}", _("Result"), ComboField(results), 3)
+        for round_, text in zip(_ROUNDS, (_("Votes"), _("2nd round")), strict=True):
+            self._form.add(f"votes_{line}_{round_}", text, CountEdit(minimum=0, max_digits=6), 1)
+
+    def _add_vote_fields(self, today: Callable[[], date]) -> None:
+        form = self._form
+        form.add("is_unanimous", _("Vote on the whole list"), QCheckBox(_("Unanimously")), 4)
+        for key, text in _COUNT_LABELS.items():
+            form.add(key, _(text), CountEdit(minimum=0, max_digits=6), 2)
+        for key, text, span in (
+            ("is_accepted", _("The people elected accept their offices"), 8),
+            ("shows_more", _("More options"), 4),
+        ):
+            form.add(key, text, QCheckBox(text), span).title.hide()
+        common_count = len(form.fields)
+        form.add("ends_on", _("The mandates end on"), DateEdit(DateTense.COMING, today=today), 4)
+        form.add("ends_at_next_assembly", _("End of the mandates"), QCheckBox(_("At the next assembly")), 4)
+        form.add(
+            "is_by_board",
+            _("Elected by"),
+            ComboField([(False, _("The general assembly")), (True, _("The board of directors"))]),
+            4,
+        )
+        form.add("seats", _("Seats to fill"), CountEdit(max_digits=3), 4)
+        methods = [(None, _("Not specified")), *((method, _(method.label)) for method in VoteProcedure)]
+        form.add("method", _("Voting method"), ComboField(methods), 4)
+        form.add("has_second_round", _("Second round"), QCheckBox(_("Yes")), 4)
+        for round_ in _ROUNDS:
+            for key, name in _BALLOT_LABELS.items():
+                text = _("{label}, second round", label=_(name)) if round_ else _(name)
+                form.add(f"{key}_{round_}", text, CountEdit(minimum=0, max_digits=6), 4)
+        self._rare_keys = list(form.fields)[common_count:]
+
+    def _load_election(self, election: ElectionRow) -> None:
+        values = self.initial_values
+        people = {(person.person_id, person.organisation_id): person for person in self._choices.people}
+        by_id = {person.person_id: person for person in self._choices.people}
+        sitting_ids = {member.person_id for member in self._choices.bodies[0].members}
+        free_lines = iter(self._people)
+        for person_id in election.leaving_ids or ():
+            values[f"result_of_{person_id}"] = _Result.LEAVES
+        for candidate in self._candidates:
+            person_id = candidate.person_id or 0
+            is_elected = keeps_seat(candidate) or not election.is_closed
+            if person_id in sitting_ids and is_elected:
+                line = f"of_{person_id}"
+                values[f"result_{line}"] = _Result.NEWCOMER if candidate.is_newcomer else _Result.ELECTED
+            else:
+                line = next(free_lines)
+                values[f"person_{line}"] = people.get((person_id, candidate.organisation_id)) or by_id.get(
+                    person_id, candidate.name
+                )
+                values[f"result_{line}"] = _Result.ELECTED if is_elected else _Result.NOT_ELECTED
+            if candidate.offices and not candidate.title:
+                values[f"office_{line}"] = format_offices_title(
+                    candidate.offices, "Mme" if candidate.gender is Gender.WOMAN else ""
+                )
+            elif candidate.title or candidate.replaces_offices:
+                values[f"office_{line}"] = candidate.title
+            for round_ in election.round_rows:
+                values[f"votes_{line}_{round_.number - 1}"] = round_.votes.get(candidate.id)
+        for round_ in election.round_rows:
+            values |= {f"{key}_{round_.number - 1}": getattr(round_, key) or None for key in _BALLOT_LABELS}
+        stated = StatedResult.from_json(election.stated) or StatedResult()
+        values |= {key: getattr(election, key) for key in _COPIED_KEYS}
+        values |= {
+            "ends_on": election.mandate_ends_on,
+            "seats": election.seats if election.vacant else None,
+            "is_unanimous": stated.is_unanimous,
+            "method": stated.method,
+            "has_second_round": any(round_.number > 1 for round_ in election.round_rows),
+        }
+        values["shows_more"] = any(values.get(key) for key in self._rare_keys)
+
+    def _get_body(self) -> ElectableBody:
+        bodies = self._choices.bodies
+        return next((body for body in bodies if body.key == self._form.value("body_id")), bodies[0])
+
+    def _list_member_lines(self) -> list[str]:
+        person_ids = {member.person_id for member in self._get_body().members}
+        return [line for line, member in self._members.items() if member.person_id in person_ids]
+
+    def show_fields(self) -> None:
+        """Show the lines in use, with titles above the first of each group, and the options that apply."""
+        form = self._form
+        has_second = form.value("has_second_round")
+        filled = max((int(line) + 1 for line, field in self._people.items() if field.text()), default=0)
+        count = filled if self.is_counted else max(filled + 1, self._least_lines)
+        shown = {"is_accepted", "shows_more", "is_unanimous", *_COUNT_LABELS}
+        for lines in (self._list_member_lines(), list(self._people)[:count]):
+            for line in lines:
+                keys = [f"person_{line}", f"office_{line}", f"result_{line}"]
+                if not self.is_counted:
+                    keys += [f"votes_{line}_{round_}" for round_ in _ROUNDS if has_second or not round_]
+                shown.update(keys)
+                for key in keys:
+                    form.fields[key].title.setVisible(line == lines[0])
+        body = self._get_body()
+        if form.value("shows_more"):
+            shown.update(self._rare_keys, ["body_id"])
+        if self._choices.has_board or body.kind is not CommitteeKind.BUREAU or not body.members:
+            shown.add("body_id")
+        if not has_second:
+            shown -= {f"{key}_1" for key in _BALLOT_LABELS}
+        if not self._choices.is_assembly:
+            shown.discard("is_by_board")
+        if self.is_counted:
+            shown -= {"body_id", "shows_more", "is_unanimous", *_COUNT_LABELS, *self._rare_keys}
+            shown |= {"ends_on", "ends_at_next_assembly"}
+        for key, field in form.fields.items():
+            field.setVisible(key in shown)
+
+    def build_command(self, spot: MinutesPosition | None, typed: dict[str, Any]) -> TypeUpElection:
+        rounds = _ROUNDS if typed["has_second_round"] else _ROUNDS[:1]
+        election = self._choices.election
+        member_lines = self._list_member_lines()
+        candidates = tuple(
+            filter(None, (self._read_line(line, typed, rounds) for line in (*member_lines, *self._people)))
+        )
+        elected = {candidate.person for candidate in candidates if candidate.is_elected}
+        results = {self._members[line].person_id: typed[f"result_{line}"] for line in member_lines}
+        stay_ids = {
+            row.person_id for row in self._get_body().members if not row.is_expired and row.person_id not in elected
+        }
+        return TypeUpElection(
+            meeting_id=self._choices.meeting_id,
+            election_id=election.id if election else None,
+            version=election.version if election else None,
+            agenda_item_id=self._choices.item_id,
+            body_id=self._get_body().key,
+            seats=typed["seats"],
+            candidates=candidates,
+            leaving_ids=frozenset(id_ for id_, result in results.items() if result is _Result.LEAVES),
+            staying_ids=frozenset(id_ for id_ in stay_ids if results[id_] is _Result.STAYS),
+            rounds=tuple(
+                StatedBallots(**{key: typed[f"{key}_{round_}"] for key in _BALLOT_LABELS}) for round_ in rounds
+            ),
+            stated=StatedResult(is_unanimous=typed["is_unanimous"], method=typed["method"]),
+            ends_on=typed["ends_on"],
+            spot=None if election else spot,
+            **{key: typed[key] for key in _COPIED_KEYS},
+        )
+
+    def _read_line(self, line: str, typed: dict[str, Any], rounds: Sequence[int]) -> StatedCandidate | None:
+        """Return the candidate of a line; None if it is empty or the person did not stand."""
+        result = typed[f"result_{line}"]
+        votes = tuple(typed[f"votes_{line}_{round_}"] for round_ in rounds)
+        has_votes = any(count is not None for count in votes)
+        offices, title = parse_offices(typed[f"office_{line}"])
+        person = typed[f"person_{line}"]
+        if member := self._members.get(line):
+            person = member
+            if result is _Result.STAYS and (has_votes or (offices, title) != parse_offices(member.title)):
+                message = N_("Choose “Re-elected” to enter another office or votes.")
+                raise ValidationError({f"result_{line}": UserError(message)})
+            if result in (_Result.STAYS, _Result.LEAVES) and not has_votes:
+                return None
+        elif (problem := self._people[line].check(person)) and problem[0] == "error":
+            raise ValidationError({f"person_{line}": UserError("{problem}", problem=problem[1])})
+        if not person:
+            return None
+        candidate = StatedCandidate(
+            person=person,
+            votes=votes,
+            is_elected=result in (_Result.ELECTED, _Result.NEWCOMER),
+            offices=offices,
+            title=title,
+            replaces_offices=member is not None,
+        )
+        if isinstance(person, str):
+            return candidate
+        # Once recorded, a newcomer is no longer listed among those in office before the meeting.
+        was_newcomer = any(row.is_newcomer and row.person_id == person.person_id for row in self._candidates)
+        return replace(
+            candidate,
+            person=person.person_id,
+            organisation_id=person.organisation_id,
+            is_newcomer=result is _Result.NEWCOMER if member else was_newcomer,
+        )

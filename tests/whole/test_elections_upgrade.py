@@ -1,0 +1,39 @@
+"""An election of officers made by version 1.0 becomes an election, and its seal still finds the former rows."""
+
+from pathlib import Path
+
+import pytest
+
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.store import Store
+from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
+from secretariat.features.meetings.models import Meeting
+from tests.helpers.revisions import create_at_revision
+from tests.helpers.whole.migrations import _insert
+
+pytestmark = pytest.mark.slow  # upgrades of old files
+
+ELECTION = {"id": 7, "meeting_id": 1, "is_unanimous": True, "is_accepted": False, "for_count": 16}
+OFFICER = {"office_election_id": 7, "person_id": 1, "name": "Alice Zola", "is_newcomer": False}
+OFFICERS = [OFFICER | {"id": 3, "function": "treasurer"}, OFFICER | {"id": 4, "function": "secretary"}]
+
+
+def test_the_sealed_rows_of_an_election_of_officers_survive(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    file = tmp_path / "old.secretariat"
+    create_at_revision("0043", file, tmp_path, monkeypatch)
+    monkeypatch.undo()
+    with raw_connection(file, mode="rw") as connection:
+        _insert(connection, "body", id=1, kind="assembly")
+        _insert(connection, "party", id=1, kind="person")
+        _insert(connection, "meeting", id=1, kind="ordinary", state="closed", minutes_state="sealed")
+        _insert(connection, "office_election", **ELECTION)
+        for officer in OFFICERS:
+            _insert(connection, "elected_officer", **officer)
+        connection.commit()
+    store = Store.open(file)
+    with store.read() as unit:
+        facts = build_meeting_snapshot(unit.session, unit.get(Meeting, 1))
+    store.close()
+    assert (facts["election"], facts["candidate"]) == ([], [])
+    assert [{key: row[key] for key in ELECTION} for row in facts["office_election"]] == [ELECTION]
+    assert [{key: row[key] for key in OFFICERS[0]} for row in facts["elected_officer"]] == OFFICERS
