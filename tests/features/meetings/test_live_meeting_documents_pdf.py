@@ -88,7 +88,19 @@ def test_a_resolution_of_three_pages_is_printed_whole() -> None:
         position = whole.find(line, at + 1)
         assert position > at, line
         at = position
-    assert all("a" * 64 in page for page in pages)
+    assert [page for page in pages if "a" * 64 in page] == pages[-1:]
+
+
+def test_signatures_never_stand_on_a_page_with_only_the_date() -> None:
+    signatories = (DocumentSignatory(role="Président de séance", name="Paul Roy"),)
+    page_counts = set()
+    for count in range(24, 38, 2):
+        body = "Un point est discuté.\n\n" * count + "Fait le 3 mai 2027."
+        minutes = MinutesContent(letterhead=HEAD, title="Procès-verbal", body=body, signatories=signatories)
+        file = io.BytesIO()
+        page_counts.add(write_minutes(file, minutes))
+        assert texts(file.getvalue())[-1].count("Un point") >= 3
+    assert page_counts == {1, 2}
 
 
 @pytest.mark.parametrize(("choices", "a_page"), [(3, 8), (9, 4), (20, 2), (50, 1), (120, 1)])

@@ -148,6 +148,16 @@ def test_nothing_of_a_sealed_meeting_is_edited(app: Application, clock: FixedClo
         app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Ajouté après coup"))
 
 
+def test_a_discarded_correction_restores_the_finished_text(app: Application, clock: FixedClock) -> None:
+    meeting = sealed(app, clock)
+    finished = app.meetings.minutes(meeting).body
+    clock.instant = at(23, 0)
+    app.minute_book.correct(meeting)
+    app.minutes.save_text(meeting, app.meetings.minutes(meeting).body, "Autre texte")
+    app.minute_book.discard_correction(meeting)
+    assert (app.meetings.minutes(meeting).body, app.minute_book.verify()) == (finished, None)
+
+
 def test_undo_never_takes_a_seal_back_nor_what_led_to_it(app: Application, clock: FixedClock) -> None:
     meeting = sealed(app, clock)
     with pytest.raises(NothingToUndoError):

@@ -18,30 +18,10 @@ from secretariat.features.meetings.minute_book.rules import (
     find_first_broken_link,
     format_fingerprint_citation,
     format_fingerprint_footer,
-    next_minutes_state,
     parse_article_numbers,
     parse_typed_fingerprint,
     to_canonical_json,
 )
-from secretariat.features.meetings.rules import MinutesState
-
-
-def test_minutes_are_signed_then_approved_where_the_statutes_ask_for_it_then_sealed() -> None:
-    signed, approved, sealed = MinutesState.SIGNED, MinutesState.APPROVED, MinutesState.SEALED
-    assert [next_minutes_state(state, asks_approval=True) for state in MinutesState] == [
-        signed,
-        signed,
-        approved,
-        sealed,
-        None,
-    ]
-    assert [next_minutes_state(state, asks_approval=False) for state in MinutesState] == [
-        signed,
-        signed,
-        sealed,
-        sealed,
-        None,
-    ]
 
 
 @given(st.binary(min_size=32, max_size=32), st.sampled_from((" ", "\r\n", "\n> ", "\u00a0")))

@@ -12,6 +12,7 @@ from pytestqt.qtbot import QtBot
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from tests.helpers.statutes import require_approval_of_minutes
 from tests.helpers.ui.assembly_driver import AssemblyDriver, find_missing_facts, open_assembly_driver
 from tests.helpers.ui.evoting_steps import drop, find_evoting_dialog
 from tests.helpers.ui.minutes_editor_steps import scroll_to_text
@@ -123,6 +124,7 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
 ) -> None:
     office.admit(*MEMBERS)
     office.enter_statutes(STATUTES)
+    require_approval_of_minutes(office.app)
     office.advance_to(9, 0, date(2027, 5, 10))
     office.make_meeting(is_usual=False, held_on="10/06/2027", starts="18:30", room="Salle Vercors", city="Grenoble")
     office.add_item("Budget 2027", details="Le salon reçoit 9 000 €.")

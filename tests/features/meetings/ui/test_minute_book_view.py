@@ -16,7 +16,7 @@ from secretariat.application import Application
 from secretariat.features.meetings.ui.minute_book import MinuteBookView
 from secretariat.ui.context import UiContext
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
-from tests.helpers.minute_book import forge_minute_book, seal_minutes
+from tests.helpers.minute_book import finish_again, forge_minute_book, seal_minutes
 from tests.helpers.services.minute_book import change
 from tests.helpers.ui.closed_board_meeting import (  # noqa: F401
     Settle,
@@ -64,12 +64,12 @@ def test_the_register_lists_what_is_sealed_and_says_no_more_than_it_knows(
     view: MinuteBookView, app: Application, meeting: int, settle: Settle
 ) -> None:
     sealed(app, meeting)
-    app.minute_book.add_erratum(meeting, "Lire « 15 voix ».")
+    finish_again(app, meeting)
     settle()
     assert [line.number for line in view.model.shown_rows()] == [1, 2]
     view.verify()
     settle()
-    assert view.result.text.text() == "Aucune anomalie dans le registre : 2 documents signés vérifiés."
+    assert view.result.text.text() == "Aucune anomalie dans le registre : 2 documents vérifiés."
     assert "entièrement falsifié" in view.result.detail.text()
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)

@@ -12,6 +12,7 @@ from pytestqt.qtbot import QtBot
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
+from tests.helpers.statutes import require_approval_of_minutes
 from tests.helpers.ui.assembly_driver import AssemblyDriver, find_missing_facts, open_assembly_driver
 from tests.helpers.ui.signing_steps import dialog, visible_text
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -100,6 +101,7 @@ def test_an_assembly_without_its_quorum_meets_again_with_a_reduced_one(
 ) -> None:
     office.admit(*(f"{PEOPLE[at % 5]} {NAMES[at // 5]}, Chorale {town}" for at, town in enumerate(TOWNS)))
     office.enter_statutes(STATUTES)
+    require_approval_of_minutes(office.app)
     office.make_meeting(
         is_usual=False,
         kind="Assemblée générale extraordinaire",

@@ -10,6 +10,7 @@ import pytest
 from pytestqt.qtbot import QtBot
 
 from secretariat.features.association.commands import CreateAssociation
+from tests.helpers.statutes import require_approval_of_minutes
 from tests.helpers.ui.assembly_driver import AssemblyDriver, find_missing_facts, open_assembly_driver
 from tests.helpers.ui.minutes_editor_steps import write_below
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -88,6 +89,7 @@ def office(home: Path, qtbot: QtBot, hands: SimulatedUser) -> Iterator[AssemblyD
 def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands: SimulatedUser) -> None:
     office.admit(*MEMBERS)
     office.enter_statutes(STATUTES)
+    require_approval_of_minutes(office.app)
     office.make_meeting(is_usual=False, held_on="20/03/2027", starts="10h", video_link="https://visio.example.org/ag")
     office.add_item("Rapport moral", details="Le rapport moral est approuvé.")
     office.add_item("Élection du conseil")
@@ -139,4 +141,4 @@ def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands
     office.meeting = first
     assert find_missing_facts(office.read_archive(), *MINUTES) == []
     approval = office.app.minute_book.approval(first)
-    assert (approval.signed_on, approval.approved_on) == (date(2027, 3, 23), date(2028, 3, 18))
+    assert (approval.documents[0].signed_on, approval.approved_on) == (date(2027, 3, 23), date(2028, 3, 18))

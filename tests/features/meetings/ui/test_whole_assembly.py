@@ -488,8 +488,7 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     (sealed,) = app.minute_book.approval(who.meeting).documents
     pdf = sealed_pdf(app, who.meeting)
     document = pypdfium2.PdfDocument(pdf)
-    for page in document:
-        assert sealed.fingerprint in "".join(page.get_textpage().get_text_bounded().split())
+    assert sealed.fingerprint in "".join(document[len(document) - 1].get_textpage().get_text_bounded().split())
     document.close()
     text = extract_pdf_text(pdf, tmp_path)
     assert [fact for fact in FACTS if fact not in text] == [], text
