@@ -95,7 +95,14 @@ def test_a_decision_says_something() -> None:
 
 def test_erasing_the_person_in_charge_erases_their_name_from_the_task(app: Application) -> None:
     with app.store.write("") as unit:
-        person = Party(kind=PartyKind.PERSON, name="Léa Vasseneix", first_name="Léa", last_name="Vasseneix")
+        person = Party(
+            kind=PartyKind.PERSON,
+            name="Léa Vasseneix",
+            first_name="Léa",
+            last_name="Vasseneix",
+            sort_key="vasseneix lea",
+            folded_name="lea vasseneix",
+        )
         person_id = unit.add(person).id
     decide(app, board(app, date(2027, 5, 11)), "Charte", person_id=person_id)
     assert [task.assignee for task in app.notes.tasks()] == ["Léa Vasseneix"]

@@ -239,6 +239,8 @@ def _move_decision_states_to_tasks() -> None:
     op.execute(
         "UPDATE journal_entry SET is_undoable = FALSE"
         " WHERE id IN (SELECT entry_id FROM journal_change WHERE table_name = 'decision')"
+        " OR id IN (SELECT entry_id FROM journal_change WHERE table_name = 'task'"
+        " INTERSECT SELECT entry_id FROM journal_change WHERE table_name = 'minutes')"
     )
 
 

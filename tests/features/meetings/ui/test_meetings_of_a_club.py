@@ -112,7 +112,8 @@ def test_first_statutes_hold_since_always_and_a_change_asks_its_date(club: MainW
     """AGM-07"""
     dialog, app = open_statutes(club), club.context.opened
     assert not dialog.since.isVisible()
-    assert re.findall(r"question\s(\d+)", visible_text(dialog.effects))[-3:] == ["5", "9", "11"]
+    effects = " ".join(label.text() for label in dialog.effects.findChildren(QLabel) if label.isVisible())
+    assert re.findall(r"question\s(\d+)", effects)[-3:] == ["5", "9", "11"]
     dialog.select_question("quorum")
     dialog.save_and_continue()
     settle(club)

@@ -246,7 +246,9 @@ def test_my_tasks_are_typed_and_ticked_on_the_first_page(opened: MainWindow, han
     assert (late.when.text(), late.when.property("tone")) == ("hier", "bad")
     assert (typed.task.text, typed.when.text(), typed.task.assignee) == ("Poster", "demain", app.store.actor)
     hands.double_click(late.box)
-    assert [task.text for task in app.notes.tasks(done=True) if not task.objective] == ["En retard"]
+    assert [task.text for task in app.notes.tasks(done=True) if not (task.objective or task.meeting_id)] == [
+        "En retard"
+    ]
     assert (late.task.text, late.box.isChecked()) == ("En retard", True), "nothing slides under the hand"
     hands.press("Ctrl+Z")
     assert not late.box.isChecked()

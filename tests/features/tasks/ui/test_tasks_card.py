@@ -30,7 +30,8 @@ def test_all_tasks_are_grouped_by_objective_or_by_term(opened: MainWindow) -> No
     card.grouping.set_value("term")
     card.scope.choose("done")
     settle(opened)
-    (group,) = card.groups()
+    group, without_term = card.groups()
+    assert [line.task.text for line in without_term.list.lines()] == ["Rédiger la charte des clubs"]
     assert group.title.text() == "Court terme"
     assert {(line.task.text, line.box.isChecked()) for line in group.list.lines()} == {
         ("Annuaire des compétences", True),
