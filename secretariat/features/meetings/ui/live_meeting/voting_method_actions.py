@@ -57,7 +57,7 @@ class LiveVotingMethodActions:
                 if election.can_elect_as_slate and current is VotingMethod.FOR_AGAINST
                 else current
             )
-            disabled = {}
+            disabled: dict[VotingMethod, str] = {}
         elif point.resolution is not None:
             current = proposed = VotingMethod.FOR_AGAINST
             may_elect = point.item is not None and point.resolution.state is ResolutionState.PENDING

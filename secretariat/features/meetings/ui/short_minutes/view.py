@@ -231,6 +231,8 @@ class ShortMinutesView(Page):
                 date=format_date(last.signed_on),
                 number=last.number,
             )
+        elif not self.conflict_strip.isHidden():
+            status = _("Saved on this computer only")
         elif page.versions:
             status = _("This correction will be version {number}.", number=len(page.versions) + 1)
         else:
