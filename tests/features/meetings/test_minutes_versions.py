@@ -16,7 +16,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.meetings.offices.commands import SaveOfficeElection
+from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.minute_book import change
 
@@ -37,10 +37,19 @@ def old(tmp_path: Path) -> Iterator[Application]:
 
 def elect_treasurer(app: Application, meeting_id: int, name: str) -> None:
     ids = {choice.name: choice.person_id for choice in app.committees.person_choices()}
-    officers = ((MandateFunction.PRESIDENT, ids["Alice Zola"]), (MandateFunction.TREASURER, ids[name]))
-    (election,) = app.office_elections.elections(meeting_id)
-    app.office_elections.save(
-        SaveOfficeElection(meeting_id=meeting_id, id=election.id, officers=officers, is_unanimous=True)
+    candidates = (
+        StatedCandidate(person=ids["Alice Zola"], offices=(MandateFunction.PRESIDENT,)),
+        StatedCandidate(person=ids[name], offices=(MandateFunction.TREASURER,)),
+    )
+    (election,) = app.voting.elections(meeting_id)
+    app.minutes.type_up_election(
+        TypeUpElection(
+            meeting_id=meeting_id,
+            election_id=election.id,
+            agenda_item_id=election.agenda_item_id,
+            body_id=election.body_id,
+            candidates=candidates,
+        )
     )
 
 

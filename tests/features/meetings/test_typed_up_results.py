@@ -109,6 +109,24 @@ def test_signing_needs_every_result_but_no_convocation_or_secretary(assembly: As
     assert "Ce point n’a pas été traité." in assembly.app.meetings.minutes(assembly.id).body
 
 
+def test_a_new_version_changes_a_count_the_attendance_and_the_elected(assembly: Assembly) -> None:
+    app = assembly.app
+    assembly.vote({"for_count": 8})
+    election = assembly.elect(StatedCandidate(person=assembly.people[0]))
+    app.minute_book.finish(assembly.id)
+    app.minute_book.correct(assembly.id)
+    app.meetings.record_presence(
+        RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.EXCUSED, party_id=assembly.people[-1])
+    )
+    assembly.vote({"for_count": 7})
+    assembly.elect(StatedCandidate(person=assembly.people[1]), election_id=election)
+    assert app.minute_book.finish(assembly.id).version_number == 2
+    assert "par 7 voix" in assembly.text()
+    assert "9 membres présents" in assembly.text()
+    assert [row.person for row in app.committees.mandates()] == ["Anne Bubert"]
+    assert app.minute_book.verify() is None
+
+
 def test_empty_boxes_are_unknown_and_give_no_unanimity(assembly: Assembly) -> None:
     fact = assembly.vote({"for_count": 8})
     assert (fact.state, fact.is_partial, fact.method, fact.instant) == (ResolutionState.ADOPTED, True, None, None)
