@@ -31,6 +31,10 @@ class SealKind(TextChoices):
 
 KIND_LABELS = get_choice_labels(SealKind)
 
+# The history of older files holds these labels, which must stay translated.
+N_("Minutes of “{title}” signed")
+N_("Erratum to “{title}” added")
+
 
 def to_canonical_json(content: Mapping[str, Any]) -> str:
     """Serialise to JSON deterministically: sorted keys, no spaces, no ASCII escapes."""
