@@ -66,8 +66,21 @@ def reapply_elections(unit: WriteUnit, since: date) -> Iterator[None]:
     unit.session.flush()
 
 
-# The values to keep, such as a resignation, by (committee id, person id).
-_LaterEdits = dict[tuple[int, int], dict[str, Any]]
+# By (committee id, person id): the values that a mandate has now, and those that the election gave it.
+_LaterEdits = dict[tuple[int, int], tuple[dict[str, Any], dict[str, str]]]
+_EDITABLE_COLUMNS = (
+    Mandate.function,
+    Mandate.title,
+    Mandate.planned_end_on,
+    Mandate.ended_on,
+    Mandate.end_reason,
+    Mandate.signature,
+    Mandate.lot,
+)
+
+
+def _read_editable_values(mandate: Mandate) -> dict[str, Any]:
+    return {column.key: getattr(mandate, column.key) for column in _EDITABLE_COLUMNS}
 
 
 def _reverse(unit: WriteUnit, election: Election) -> _LaterEdits:
@@ -76,10 +89,8 @@ def _reverse(unit: WriteUnit, election: Election) -> _LaterEdits:
     meeting = unit.get(Meeting, election.meeting_id)
     edits: _LaterEdits = {}
     for mandate in unit.session.scalars(select(Mandate).where(Mandate.id.in_(changes["added"]))).all():
-        values: dict[str, Any] = {"signature": mandate.signature} if mandate.signature else {}
-        if mandate.ended_on and mandate.ended_on > meeting.held_on:
-            values |= {"ended_on": mandate.ended_on, "end_reason": mandate.end_reason}
-        edits[mandate.body_id, mandate.person_id] = values
+        granted = changes.get("granted", {}).get(str(mandate.id), {"ended_on": "", "end_reason": "", "signature": ""})
+        edits[mandate.body_id, mandate.person_id] = (_read_editable_values(mandate), granted)
     candidates = election_queries.load_candidates(unit.session, election.id)
     for candidate in candidates:
         if candidate.mandate_id in changes["added"]:
@@ -108,14 +119,20 @@ def _apply(unit: WriteUnit, meeting: Meeting, election: Election, edits: _LaterE
         leaving_ids=[resolve(person_id) for person_id in election.leaving_ids or ()],
         staying_ids=[resolve(person_id) for person_id in election.staying_ids or ()],
     )
-    election.mandate_changes = seat_officers(unit, renewal)
-    for mandate_id in election.mandate_changes["added"]:
+    changes = seat_officers(unit, renewal) | {"granted": {}}
+    for mandate_id in changes["added"]:
         mandate = unit.get(Mandate, mandate_id)
-        for name, value in edits.get((mandate.body_id, mandate.person_id), {}).items():
-            setattr(mandate, name, value)
+        granted = {name: str(value or "") for name, value in _read_editable_values(mandate).items()}
+        changes["granted"][str(mandate_id)] = granted
+        values, granted_before = edits.get((mandate.body_id, mandate.person_id), ({}, {}))
+        # What was entered since, such as a resignation, stands unless the correction changes that very value.
+        for name, value in values.items():
+            if granted[name] == granted_before.get(name):
+                setattr(mandate, name, value)
         winner = winners.get(mandate.person_id)
         if winner is not None and winner.mandate_id is None and mandate.body_id == body.id:
             winner.mandate_id = mandate_id
+    election.mandate_changes = changes
 
 
 def _grant_seats(unit: WriteUnit, meeting: Meeting, election: Election, winners: Mapping[int, Candidate]) -> None:

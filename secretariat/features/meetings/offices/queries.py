@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -9,7 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_list
+from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
@@ -128,10 +129,32 @@ def build_election_key(election: Election) -> str:
 def load_election_statements(session: Session, meeting_id: int) -> dict[int, str]:
     """State in plain text each election of a meeting that was entered as a result, by id."""
     return {
-        election.id: " ".join(filter(None, (load_statement(session, election), load_remarks(session, election))))
+        election.id: " ".join(
+            filter(
+                None,
+                (load_statement(session, election), *_load_figures(session, election), load_remarks(session, election)),
+            )
+        )
         for election in load_records_by(session, Election.meeting_id, meeting_id)
         if election.stated is not None
     }
+
+
+def _load_figures(session: Session, election: Election) -> Iterator[str]:
+    """State the scores and the end date, which formal minutes lay out by themselves."""
+    candidates = election_queries.load_candidates(session, election.id)
+    for round_ in election_queries.load_round_rows(session, election.id):
+        if scores := [f"{row.name} ({round_.votes[row.id]})" for row in candidates if row.id in round_.votes]:
+            yield _(
+                "{label}: {names}.",
+                label=_("Votes") if round_.number == 1 else _("Second round"),
+                names=format_list(scores),
+            )
+    if election.mandate_ends_on:
+        until = format_date(election.mandate_ends_on)
+        yield ngettext(
+            "The mandate ends on {date}.", "The mandates end on {date}.", sum(map(keeps_seat, candidates)), date=until
+        )
 
 
 def load_statement(session: Session, election: Election) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import enum
+import re
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import date
@@ -167,7 +168,7 @@ class _ElectionForm:
         self._form.add(f"office_{line}", pgettext("mandate", "Function"), _OfficeField(), 3)
         self._form.add(f"result_{line}", _("Result"), ComboField(results), 3)
         for round_, text in zip(_ROUNDS, (_("Votes"), _("2nd round")), strict=True):
-            self._form.add(f"votes_{line}_{round_}", text, CountEdit(minimum=0, max_digits=6), 1)
+            self._form.add(f"votes_{line}_{round_}", text, QLineEdit(), 1)
 
     def _add_vote_fields(self, today: Callable[[], date]) -> None:
         form = self._form
@@ -311,7 +312,11 @@ class _ElectionForm:
     def _read_line(self, line: str, typed: dict[str, Any], rounds: Sequence[int]) -> StatedCandidate | None:
         """Return the candidate of a line; None if it is empty or the person did not stand."""
         result = typed[f"result_{line}"]
-        votes = tuple(typed[f"votes_{line}_{round_}"] for round_ in rounds)
+        texts = [typed[f"votes_{line}_{round_}"] for round_ in rounds]
+        if not all(re.fullmatch("[0-9]{0,6}", text) for text in texts):
+            # The box of the votes is too narrow for a message.
+            raise ValidationError({f"result_{line}": UserError(N_("Enter the votes as a whole number."))})
+        votes = tuple(int(text) if text else None for text in texts)
         has_votes = any(count is not None for count in votes)
         offices, title = parse_offices(typed[f"office_{line}"])
         person = typed[f"person_{line}"]
