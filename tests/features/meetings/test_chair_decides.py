@@ -191,6 +191,8 @@ def test_void_proxies_count_only_once_overruled(app: Application, assembly: Asse
     assembly.tick("Abeille")
     assembly.tick("Tramontane", AttendanceStatus.REPRESENTED, "Abeille")
     assembly.tick("Doyenne", AttendanceStatus.REPRESENTED, "Perdue")
+    app.undo()
+    app.redo()
     rows = app.proxies.detail(assembly.id).rows
     assert [row.standing for row in rows] == [ProxyStatus.COUNTS, ProxyStatus.UNUSED, ProxyStatus.HOLDER_ABSENT]
     assert app.meetings.quorum(assembly.id).counted == 2

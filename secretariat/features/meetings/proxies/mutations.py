@@ -100,12 +100,14 @@ def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:
                     votes=elector.votes,
                 )
     for party_id, row in rows.items():
-        row.represented_by = holders.get(party_id, "")
         if party_id in holders:
             row.presence = AttendanceStatus.REPRESENTED
+            row.represented_by = holders[party_id]
+            unit.add(row)
         elif row.presence is AttendanceStatus.REPRESENTED:
-            row.presence = AttendanceStatus.ABSENT
-    unit.session.add_all(rows.values())
+            unit.delete(row)
+        else:
+            row.represented_by = ""
 
 
 def _convert_listed_holders(unit: WriteUnit, meeting: Meeting, today: date) -> None:

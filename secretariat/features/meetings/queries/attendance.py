@@ -74,7 +74,7 @@ def _add_proxies(
         proxy = proxies.get(row.party_id or 0)
         if proxy is None or row.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE):
             return row
-        away = AttendanceStatus.ABSENT if row.presence is AttendanceStatus.REPRESENTED else row.presence
+        away = None if row.presence is AttendanceStatus.REPRESENTED else row.presence
         holder = records[proxy.proxy_id].holder_name or names.get(proxy.holder_id or 0, row.represented_by)
         return replace(
             row, proxy=proxy, represented_by=holder, presence=AttendanceStatus.REPRESENTED if proxy.counts else away

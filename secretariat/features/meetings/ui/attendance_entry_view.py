@@ -195,8 +195,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         guest = row(
             self.guest,
             button(_("Add as present"), icon="plus", on=self._add_guest),
-            12,
-            (self.quorum_label, 1),
+            None,
             spacing=6,
         )
         self.tick_all = button(

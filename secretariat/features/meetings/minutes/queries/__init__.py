@@ -195,9 +195,8 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         quorum=quorum,
         is_quorum_unknown=detail.figures.threshold is None and not _is_no_quorum_confirmed(session, meeting),
         has_failed=has_failed,
-        is_held=meeting.went_ahead
-        or meeting.state in (MeetingState.OPEN, MeetingState.CLOSED)
-        or detail.meeting.has_results,
+        is_held=meeting.state is MeetingState.CLOSED,
+        went_ahead=meeting.went_ahead or detail.opened_at is not None or detail.meeting.has_results,
         notes=build_notes(None),
         items=items,
         off_agenda_item=_build_off_agenda_item(votes),

@@ -542,7 +542,7 @@ def _format_quorum_verdict(quorum: QuorumFact, facts: MeetingFacts) -> str:
         return join_sentences(verdict, format_quorum_rule_sentence(quorum, follows_verdict=True))
     elif facts.has_failed:
         return join_sentences(rule, format_quorum_failure(quorum, facts))
-    elif facts.is_held:
+    elif facts.went_ahead:
         verdict = _("The quorum is not reached. The meeting is held anyway.")
     else:
         verdict = _("The quorum is not reached.")

@@ -229,7 +229,7 @@ def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
             yield check(reason=(N_("whether the meeting was adjourned for lack of a quorum"), {}), is_required=False)
         elif quorum.is_reached:
             yield check(reason=(N_("the quorum at the opening"), {}), is_met=True)
-        elif not (facts.is_held or facts.has_failed):
+        elif not (facts.went_ahead or facts.is_held or facts.has_failed):
             yield check(reason=(N_("whether the meeting was adjourned for lack of a quorum"), {}))
     warn = partial(check, is_required=False)
     for giver, defect in facts.attendance.void_proxies:

@@ -379,7 +379,8 @@ class MeetingFacts:
     is_quorum_unknown: bool = False
     notice_warning: str = ""  # for the checks; it is not printed
     has_failed: bool = False
-    is_held: bool = True  # Somebody recorded that the meeting went ahead, whatever its quorum.
+    is_held: bool = True  # Marked as held, which finishing the minutes also does.
+    went_ahead: bool = True  # Somebody recorded that the meeting went ahead, whatever its quorum.
     second_gap_days: int = 15
     notes: tuple[NoteFact, ...] = ()
     items: tuple[ItemFact, ...] = ()

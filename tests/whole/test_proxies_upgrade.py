@@ -1,0 +1,62 @@
+"""Holders typed in an attendance list become proxies, unless the minutes are finished."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+import sqlalchemy as sa
+
+from secretariat.application import Application
+from secretariat.features.meetings.proxies.models import Proxy
+from tests.helpers.old_rows import insert_row, open_upgraded
+
+pytestmark = pytest.mark.slow  # upgrades of old files
+
+
+def _fill(connection: sa.Connection) -> None:
+    insert_row(
+        connection,
+        "association",
+        time_zone="Europe/Paris",
+        currency="EUR",
+        year_kind="civil",
+        year_start_month=1,
+        territory="metropole",
+        departements="[]",
+        enabled_features="[]",
+    )
+    insert_row(connection, "body", kind="board")
+    holders = {"Léa Guérin": "", "Paul Roy": "lea guerin", "Zoé Petit": "Bruno Bar"}
+    for name in holders:
+        insert_row(connection, "party", kind="person", name=name)
+    for meeting_id, state in enumerate(("draft", "signed"), start=1):
+        insert_row(
+            connection, "meeting", reference=state, kind="board", state="closed", minutes_state=state, time_zone="UTC"
+        )
+        for party_id, (name, holder) in enumerate(holders.items(), start=1):
+            presence = "represented" if holder else "present"
+            insert_row(
+                connection,
+                "attendance",
+                meeting_id=meeting_id,
+                party_id=party_id,
+                name=name,
+                presence=presence,
+                represented_by=holder,
+                votes=1,
+            )
+
+
+@pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
+def upgraded(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Application]:
+    yield from open_upgraded("0043", _fill, tmp_path, request)
+
+
+def test_typed_holders_become_proxies_and_finished_figures_stay(upgraded: Application) -> None:
+    with upgraded.store.read() as unit:
+        proxies = unit.session.scalars(sa.select(Proxy).order_by(Proxy.id))
+        assert [(row.meeting_id, row.giver_id, row.holder_id, row.holder_name) for row in proxies] == [
+            (1, 2, 1, ""),
+            (1, 3, None, "Bruno Bar"),
+        ]
+    assert upgraded.meetings.quorum(2).represented == 2
