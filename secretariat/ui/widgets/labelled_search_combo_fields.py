@@ -43,6 +43,7 @@ class FieldRow(QWidget):
             self._header_layout.addWidget(label(_("required"), "caption"))
         self._header_layout.addStretch(1)
         self._layout = column(self._header_layout, control, spacing=4)
+        self.message_layout = self._layout
         self.setLayout(self._layout)
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         self.set_state("")
@@ -56,7 +57,7 @@ class FieldRow(QWidget):
     def _foot(self) -> FieldMessage:
         """Return the message widget, created on first use because most fields never need it."""
         message_widget = FieldMessage()
-        self._layout.addWidget(message_widget)
+        self.message_layout.addWidget(message_widget)
         return message_widget
 
     def set_state(self, state: str, text: str = "") -> None:

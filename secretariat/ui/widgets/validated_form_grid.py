@@ -15,6 +15,7 @@ from PySide6.QtWidgets import (
     QPlainTextEdit,
     QSpinBox,
     QTextEdit,
+    QVBoxLayout,
     QWidget,
 )
 
@@ -22,7 +23,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.postcode_lookup import find_communes
 from secretariat.ui.ensure_visible import scroll_into_view
-from secretariat.ui.widgets.basic_controls import divider_line, label, set_layout_spacing
+from secretariat.ui.widgets.basic_controls import column, divider_line, label, set_layout_spacing
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
@@ -32,6 +33,7 @@ FieldValidator = Callable[[Any], tuple[str, str] | None]
 COLUMNS = 12
 ORIGINAL_VALUES_KEY = "before"
 _NOTE_HEIGHT = 104
+_NARROW_SPAN = 2
 
 
 def get_control_value(control: QWidget) -> Any:
@@ -142,6 +144,7 @@ class FormWidget(QWidget):
             self._grid.setColumnStretch(index, 1)
             self._grid.setColumnMinimumWidth(index, 0)
         self._grid_row, self._grid_column = 0, 0
+        self._line_messages: QVBoxLayout | None = None
         self.sending = FormSubmission(self)
 
     def set_required(self, key: str, is_required: bool, missing: str = "") -> None:
@@ -185,6 +188,11 @@ class FormWidget(QWidget):
             self._next_line()
         self._grid.addWidget(field, self._grid_row, self._grid_column, 1, span, Qt.AlignmentFlag.AlignTop)
         self._grid_column += span
+        if span <= _NARROW_SPAN:  # Its message would be one word wide, so it goes under the whole line.
+            if self._line_messages is None:
+                self._line_messages = column()
+                self._grid.addLayout(self._line_messages, self._grid_row + 1, 0, 1, COLUMNS)
+            field.message_layout = self._line_messages
         self.fields[key] = field
         if check is not None:
             self._checks[key] = check
@@ -408,5 +416,8 @@ class FormWidget(QWidget):
         self.changed.emit(key)
 
     def _next_line(self) -> None:
+        if self._line_messages is not None:
+            self._line_messages = None
+            self._grid_row += 1
         if self._grid_column:
             self._grid_row, self._grid_column = self._grid_row + 1, 0

@@ -10,7 +10,7 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.questions import answering
 from secretariat.features.association.commands import SetStatute
-from secretariat.features.association.rules import MeetingKind
+from secretariat.features.association.rules import MajorityBase, MeetingKind
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.minutes.commands import (
@@ -24,8 +24,9 @@ from secretariat.features.meetings.minutes.documents import build_votes_csv
 from secretariat.features.meetings.minutes.rules.meeting_facts import ResolutionFact
 from secretariat.features.meetings.minutes.rules.vote_text import format_short_result
 from secretariat.features.meetings.rules import AttendanceStatus, Ballot
+from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
-from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from tests.helpers.club import create_club
@@ -252,3 +253,18 @@ def test_a_vote_under_other_business_is_flagged_as_not_announced(assembly: Assem
     minutes.write_topic(SaveAgendaItem(meeting_id=assembly.id, item_id=assembly.budget, title="Questions diverses"))
     assembly.vote({}, unanimous=True)
     assert [check.is_required for check in minutes.checks(assembly.id) if "non annoncé" in check.text] == [False]
+
+
+def test_a_vote_follows_a_later_correction_of_the_attendance(assembly: Assembly) -> None:
+    app = assembly.app
+    rule = MajorityRule(base=MajorityBase.PRESENT)
+    app.voting.save_resolution(
+        SaveResolution(meeting_id=assembly.id, agenda_item_id=assembly.budget, title="Budget", rule=rule)
+    )
+    assert assembly.vote({"for_count": 5, "against_count": 4}).state is ResolutionState.REJECTED
+    absent = RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.ABSENT, party_id=assembly.people[-1])
+    app.meetings.record_presence(absent)
+    assert app.voting.resolutions(assembly.id)[0].state is ResolutionState.ADOPTED
+    assert not any("résolution" in text for text in assembly.list_required())
+    app.meetings.record_presence(replace(absent, party_id=assembly.people[-2]))
+    assert any("résolution" in text for text in assembly.list_required())

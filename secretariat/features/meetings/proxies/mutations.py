@@ -26,7 +26,7 @@ from secretariat.features.meetings.proxies.queries import (
     load_proxy_records,
 )
 from secretariat.features.meetings.queries.quorum import load_counting_detail
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules import AttendanceStatus, MinutesState
 from secretariat.features.meetings.service.base_and_state_checks import check_minutes_not_signed
 from secretariat.features.members.models import Party
 
@@ -80,6 +80,10 @@ def changing_attendance(unit: WriteUnit, meeting: Meeting, today: date) -> Itera
     unit.session.flush()
     if is_listed(unit, meeting) and not counts_list_only(unit.session, meeting):
         _mark_represented(unit, meeting, today)
+        if meeting.minutes_state is MinutesState.DRAFT:
+            from secretariat.features.meetings.minutes.service.vote_recalculation import refresh_typed_up_votes
+
+            refresh_typed_up_votes(unit, meeting)
 
 
 def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:

@@ -11,10 +11,8 @@ from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
-from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.queries import build_majority_rule, get_resolution_rule, load_resolutions
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
-from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 
 
 def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
@@ -28,6 +26,7 @@ def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
     ).items():
         if not before:
             continue
+        from secretariat.features.meetings.minutes.service.vote_recalculation import decide_typed_up_vote_again
         from secretariat.features.meetings.voting.service.resolution_setup import set_majority_rule
 
         item = unit.get(MeetingAgendaItem, item_id)
@@ -43,7 +42,7 @@ def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
             statutes = load_statutes_for_subject(session, meeting, resolution.part, item.subject)
             if follows_item and get_resolution_rule(resolution) == former:
                 set_majority_rule(resolution, build_majority_rule(statutes))
-                yield from _decide_again(unit, meeting, resolution)
+                yield from decide_typed_up_vote_again(unit, meeting, resolution)
             elif former != build_majority_rule(statutes) != get_resolution_rule(resolution):
                 yield _("The majority of resolution {number} was not changed. Check it.", number=resolution.number)
             wants_secret = statutes.statutes_vote_secret and item.subject is AgendaSubject.STATUTES
@@ -54,20 +53,3 @@ def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
                     number=resolution.number,
                 )
     session.flush()
-
-
-def _decide_again(unit: WriteUnit, meeting: Meeting, resolution: Resolution) -> Iterator[str]:
-    """Apply its new majority to the figures of a typed-up vote, and yield a notice if the result changes."""
-    from secretariat.features.meetings.minutes.service.vote_recalculation import recompute_vote
-
-    if resolution.figures is None or resolution.election_id is not None:
-        return
-    stored = VoteFigures.from_json(resolution.figures)
-    figures = recompute_vote(unit, meeting, resolution, stored)
-    resolution.set_result(figures)
-    if figures.is_adopted != stored.is_adopted:
-        yield _(
-            "With this majority, resolution {number} is now {result}.",
-            number=resolution.number,
-            result=_(resolution.state.label),
-        )

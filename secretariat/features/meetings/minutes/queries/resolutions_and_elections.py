@@ -276,6 +276,7 @@ class VoteFactsLoader:
             instant=fact.instant if stated.at is not None else None,
             is_unanimous=stated.is_unanimous,
             empty_boxes=stated.empty_boxes,
+            has_excess_votes=fact.tally is not None and fact.tally.total > fact.vote_count,
             is_partial=bool(stated.empty_boxes) and has_uncounted and not stated.is_unanimous,
             present_count=fact.present_count if fact.advance_count else 0,
             vote_count=fact.vote_count if fact.advance_count else 0,

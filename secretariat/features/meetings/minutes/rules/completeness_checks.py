@@ -316,6 +316,8 @@ def _iter_resolution_checks(
         yield from _iter_wording_warnings(fact, item, context, replace(base_check, is_met=False, is_required=False))
     if fact.is_missing:
         yield replace(base_check, goal=MinutesFixTarget.RESULT)
+    elif fact.has_excess_votes:
+        yield replace(base_check, is_met=False, hint=_("There are more votes than voters. Correct the figures."))
     else:
         yield replace(base_check, hint=_format_item_hint(item, _("confirm if it was not put to the vote")))
     if fact.state is ResolutionState.ADOPTED and context.subjects.get(fact.id) is AgendaSubject.STATUTES:

@@ -43,6 +43,7 @@ from secretariat.features.meetings.minutes.service.save_text_and_annexes import 
 from secretariat.features.meetings.minutes.service.vote_recalculation import recompute_votes_since
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.proxies.mutations import changing_attendance
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.voting.vote_times import load_vote_decision_times
 
@@ -184,7 +185,12 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             )
             # Otherwise the successors sign.
             if live_meeting is None or not queries.load_officer_handovers(unit.session, meeting.id):
-                minutes.chaired_by, minutes.secretary = chair, secretary
+                minutes.secretary = secretary
+                if meeting.quorum_counts_list_only:
+                    minutes.chaired_by = chair
+                else:
+                    with changing_attendance(unit, meeting, self._today(unit)):  # The chair may hold blank proxies.
+                        minutes.chaired_by = chair
             if live_meeting is None and command.tellers.strip():
                 live_meeting = unit.add(LiveMeeting(meeting_id=meeting.id))
             if live_meeting is not None:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
 
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
@@ -105,6 +106,32 @@ def compute_vote_figures_at(
 def recompute_vote(unit: WriteUnit, meeting: Meeting, resolution: Resolution, stored: VoteFigures) -> VoteFigures:
     """Decide a recorded vote again after its voters or its majority changed, keeping what the user stated."""
     figures = compute_vote_figures_at(unit, meeting, resolution, stored.at, stored.casting)
+    return _keep_entered_values(resolution, figures, stored)
+
+
+def decide_typed_up_vote_again(unit: WriteUnit, meeting: Meeting, resolution: Resolution) -> Iterator[str]:
+    """Apply the current attendance and majority to a typed-up vote, and yield a notice if its result changes.
+
+    A list is corrected one tick at a time, so an excess of votes is left to the checks of the minutes.
+    """
+    if resolution.stated is None or resolution.figures is None or resolution.result_text or resolution.election_id:
+        return
+    stored = VoteFigures.from_json(resolution.figures)
+    voters, quorum = _load_voters_and_quorum(unit, meeting, resolution, stored.at)
+    figures = compute_vote_figures(unit, meeting, resolution, voters, quorum, stored.at, stored.casting)
+    figures = _keep_entered_values(resolution, figures, stored)
+    resolution.set_result(figures)
+    if figures.is_adopted != stored.is_adopted:
+        yield _("Resolution {number} is now {result}.", number=resolution.number, result=_(resolution.state.label))
+
+
+def refresh_typed_up_votes(unit: WriteUnit, meeting: Meeting) -> None:
+    """Decide the typed-up votes of a meeting again after its attendance list changed."""
+    for resolution in queries.load_resolutions(unit.session, meeting.id):
+        unit.notices.extend(decide_typed_up_vote_again(unit, meeting, resolution))
+
+
+def _keep_entered_values(resolution: Resolution, figures: VoteFigures, stored: VoteFigures) -> VoteFigures:
     if (stated := StatedResult.from_json(resolution.stated)) is not None:
         outcome = resolution.state if _leaves_result_open(figures, stated) else None
         figures = apply_stated_outcome(figures, stated, outcome)
