@@ -9,6 +9,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead, format_registered_address
+from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail, MinutesDraft
@@ -37,11 +38,7 @@ def build_minutes_document(draft: MinutesDraft) -> MinutesContent:
         state="" if meeting.minutes_state in LOCKED_MINUTES else _("Draft"),
         facts=_build_facts(draft),
         agenda=tuple(item.title for item in meeting.agenda),
-        attendees=tuple(
-            Attendee(name=row.name, mode=_find_group(row, row.presence), detail=_format_attendee_detail(row))
-            for row in draft.attendance
-            if row.presence is not None
-        ),
+        attendees=_list_attendees(draft),
         body=meeting.minutes.body,
         signatories=_build_signatories(draft),
     )
@@ -74,6 +71,19 @@ def build_attendance_document(draft: MinutesDraft) -> AttendanceSheetContent:
             DocumentSignatory(role=_("Secretary of the meeting"), name=meeting.minutes.secretary),
         ),
     )
+
+
+def _list_attendees(draft: MinutesDraft) -> tuple[Attendee, ...]:
+    """List those whose attendance was entered. An assembly's absentees are named only if all of them were."""
+    attendees = tuple(
+        Attendee(name=row.name, mode=_find_group(row, row.presence), detail=_format_attendee_detail(row))
+        for row in draft.attendance
+        if row.presence is not None
+    )
+    # A partial list would contradict the number of absentees in the opening paragraph.
+    if draft.meeting.kind in ASSEMBLIES and any(row.presence is None and row.votes for row in draft.attendance):
+        return tuple(attendee for attendee in attendees if attendee.mode is not AttendeeGroup.ABSENT)
+    return attendees
 
 
 def _build_facts(draft: MinutesDraft) -> tuple[tuple[str, str], ...]:
