@@ -1,7 +1,7 @@
-"""Play the money of a business cluster that starts in December. Figures were worked out by hand."""
+"""Play the money and assembly of a cluster that starts in December. Figures were worked out by hand."""
 
 from collections.abc import Collection
-from datetime import date, time
+from datetime import date, time, timedelta
 from decimal import Decimal
 from pathlib import Path
 
@@ -10,7 +10,9 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.rules.settings_and_statute_enums import MeetingKind
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
@@ -18,6 +20,9 @@ from secretariat.features.dues.dashboard import load_campaign_todos
 from secretariat.features.dues.rows import ScaleLineRow
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
 from secretariat.features.events.rules import EventKind
+from secretariat.features.evoting.commands import ImportOnlineVotes
+from secretariat.features.evoting.rules.import_preview import VoteImportOptions
+from secretariat.features.evoting.service import EvotingService
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.queries.entries import load_entries
@@ -26,11 +31,21 @@ from secretariat.features.ledger.rules.entries import TargetKind
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState
+from secretariat.features.meetings.commands import CompleteSender, SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.text import format_notice_warning
+from secretariat.features.meetings.voting.commands import RecordCounts
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.members.rules import Channel
 from tests.helpers.mail_server import USER
 from tests.helpers.services.accounting_sample import set_clock_date, statement
 from tests.helpers.services.dues_sample import build_dues_call, save_scale
+from tests.helpers.services.evoting_sample import build_vote_file
 from tests.helpers.services.invoices import due_of, issue, settle
+from tests.helpers.services.meetings_sample import convoke, load_default_channels, mark_convocations_sent
+from tests.helpers.services.voting_sample import set_rule
+from tests.helpers.ui.assembly_driver import read_pdf_body
 
 COMPANIES = """Entreprise;Adresse;CP;Ville;Effectif;Prénom contact;Nom contact;Fonction;E-mail
 Altéa;1 rue Haute;79000;Niort;5;Anne;Aubert;Gérante;anne.aubert@altea.example
@@ -103,6 +118,9 @@ def test_a_first_year_gives_the_figures_worked_out_by_hand(app: Application, clo
     invoice_training(app)
     assert app.ledger.report(2027, AccountingBasis.CASH).income == 500
     assert app.ledger.report(2027, AccountingBasis.ACCRUAL).income == 2900
+
+    set_clock_date(clock, date(2027, 4, 15))
+    hold_same_day_assembly(app, clock)
 
     set_clock_date(clock, date(2027, 12, 15))
     app.dues.call_dues(build_dues_call(scale_id, called_on=app.today, year=2028))
@@ -181,3 +199,47 @@ def invoice_training(app: Application) -> None:
     assert send_invoices(app, [invoice_id]) == [BERENICE]
     receive_transfer(app, "BOREA", invoice.number, 200)
     assert [place.left for place in app.events.registrations(event_id)] == [0, 0]
+
+
+def hold_same_day_assembly(app: Application, clock: FixedClock) -> None:
+    """Convene and hold an assembly on one day, with two votes online and two in the room."""
+    app.association.set_feature_enabled("evoting", is_enabled=True)
+    set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)  # the only rule recorded; imports need it
+    app.meetings.complete_sender(CompleteSender(signatory="Anne Aubert", title="Présidente"))
+    meeting_id = app.meetings.save_meeting(
+        SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=time(14), room="Siège")
+    )
+    app.meetings.save_agenda_item(
+        SaveAgendaItem(meeting_id=meeting_id, title="Budget", details="Le budget est adopté.")
+    )
+    (resolution_id,) = app.voting.create_resolutions_from_agenda(meeting_id)
+    convoke(app, meeting_id, channels=load_default_channels(app, meeting_id))
+    mark_convocations_sent(app, meeting_id)
+    warning = format_notice_warning(app.meetings.detail(meeting_id))
+    assert collapse_spaces(warning) == "Convoquée le jour même ; 15 jours sont conseillés"
+
+    votes = build_vote_file("E-mail;Budget", "chloe.caron@cirrus.example;Pour", "dora.duval@delta.example;Contre")
+    app.service(EvotingService).import_online_votes(
+        ImportOnlineVotes(meeting_id=meeting_id, files=(votes,), answers=VoteImportOptions())
+    )
+    clock.instant += timedelta(hours=2)
+    for name in ("Altéa", "Borea"):
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=find(app, name)))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting_id, chaired_by="Anne Aubert"))
+    assert format_notice_warning(app.live_meeting.detail(meeting_id).meeting) == warning
+    app.voting.open_vote(resolution_id)
+    app.voting.record_counts(
+        RecordCounts(resolution_id=resolution_id, counts=(GroupTally(tally=VoteTally(for_count=2)),))
+    )
+    app.voting.proclaim(resolution_id)
+    app.live_meeting.close_meeting(meeting_id)
+
+    app.minutes.begin_minutes(meeting_id)
+    checks = app.minutes.checks(meeting_id)
+    assert warning in [check.hint for check in checks if not check.is_met]
+    assert not [check for check in checks if check.is_met and ("quorum" in check.text or "délai" in check.text)]
+    minutes = read_pdf_body(app.minute_book.signed_document_pdf(app.minute_book.finish(meeting_id)))
+    assert "après la séance" not in minutes
+    assert "3 voix pour et une contre" in minutes
+    assert "dans les délais" not in minutes
+    assert format_notice_warning(app.meetings.detail(meeting_id)) == warning

@@ -1,8 +1,8 @@
-"""Play a music school's money over three seasons, reopening its file on each date. Figures were worked out by hand."""
+"""Play a music school's three seasons and two assemblies, reopening its file on each date. Figures are by hand."""
 
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import UTC, date, datetime, time
 from decimal import Decimal
 from io import BytesIO
 from pathlib import Path
@@ -13,27 +13,44 @@ from pypdf import PdfReader
 
 from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.questions import answering
 from secretariat.db.store import Store
+from secretariat.features.association.rules.settings_and_statute_enums import MeetingKind
 from secretariat.features.bank.service import BankService
+from secretariat.features.committees.commands import NameOfficers
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import CancelPayment, Cheque, RecordPayment, StartSeason
 from secretariat.features.dues.rules import DuesStatus, Prorata
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.ledger.commands import SaveAccount, SaveTransaction, SplitDraft
 from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.rules import MessageState
+from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectVote, StatedCandidate, TypeUpElection
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.proxies.rules import ProxyStatus
+from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.members.commands import BulkChange, ChangeState
 from secretariat.features.members.importing.rows import ImportAnswers
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules import Channel, State
 from tests.helpers.club import create_club
+from tests.helpers.mail_server import USER
 from tests.helpers.services.accounting_sample import add_invoicing_details
 from tests.helpers.services.bank_sample import accept_first_proposals, import_into_account
 from tests.helpers.services.books import YearFigures, read_fec_figures, read_report_figures
 from tests.helpers.services.duplicates_sample import merge
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
 from tests.helpers.services.season_screens import check_screens_agree, read_report_dues
+from tests.helpers.services.voting_sample import set_rule
+from tests.helpers.ui.assembly_driver import find_missing_facts, read_pdf_body
 
 FIRST_LIST = """Prénom;Nom;Date de naissance;Foyer;Tarif;Activités;Réduction;E-mail
-Alice;Aubert;;Aubert;Adulte;Chorale;;
+Alice;Aubert;;Aubert;Adulte;Chorale;;aubert@example.org
 Léo;Aubert;03/04/2015;Aubert;Enfant;Piano;;
 Zoé;Aubert;05/06/2018;Aubert;Enfant;Piano;10 %;
 Bruno;Blanc;;;Adulte;;100 %;
@@ -59,6 +76,7 @@ FIGURES = {
 }
 CHEQUE = PaymentMethod.CHEQUE
 CASH = PaymentMethod.CASH
+NEW_RATE = "La cotisation Adulte passe de 60 € à 65 €."
 
 
 class School:
@@ -66,7 +84,7 @@ class School:
 
     def __init__(self, target: str, folder: Path) -> None:
         self._target = target
-        self._folder = folder
+        self.folder = folder
         self._statement = "Date;Libellé;Montant;Solde\n"
         self._bank_balance = Decimal(1000)
         self.app = self._open("2026-09-01")
@@ -94,7 +112,7 @@ class School:
         )
 
     def import_list(self, text: str) -> None:
-        file = self._folder / "list.csv"
+        file = self.folder / "list.csv"
         file.write_text(text, "utf-8")
         self.app.imports.import_file(file, records_dues=True, answers=ImportAnswers(accepts_all=True))
 
@@ -140,6 +158,30 @@ class School:
     def list_debts(self) -> dict[str, Decimal]:
         return {due.name.split()[0]: due.balance for due in self.app.dues.debts()}
 
+    def tick(self, meeting_id: int, *first_names: str) -> None:
+        """Tick members as present, with the children who are offered."""
+        ids = [self.find(name) for name in first_names]
+        present = RecordPresence(meeting_id=meeting_id, party_id=ids[0], presence=AttendanceStatus.PRESENT)
+        with answering(lambda question: question.highlights_alternative):
+            self.app.meetings.record_presences(ids, present)
+
+    def begin_minutes(self, meeting_id: int) -> None:
+        self.app.minutes.begin_minutes(meeting_id)
+        self.app.minutes.correct_opening(
+            CorrectOpening(meeting_id=meeting_id, chaired_by="Bruno Blanc", secretary="Alice Aubert")
+        )
+
+    def finish_minutes(self, meeting_id: int) -> str:
+        """Finish the minutes and return the text of their archived PDF."""
+        book = self.app.minute_book
+        return read_pdf_body(book.signed_document_pdf(book.finish(meeting_id)))
+
+    def list_board(self) -> list[str]:
+        """Return the first names that a new board meeting lists."""
+        bodies = self.app.short_minutes.propose().bodies
+        (board,) = (body for body, _title in bodies if body.kind is MeetingKind.BOARD)
+        return sorted(person.name.split()[0] for person in self.app.short_minutes.propose(board).content.people)
+
 
 def build_prices(year: int, adult: int, child: int, family: int, piano: int) -> StartSeason:
     return StartSeason(
@@ -168,6 +210,7 @@ def test_three_seasons_give_the_figures_worked_out_by_hand(school: School, tmp_p
     play_first_season(school)
     renew_in_june(school)
     play_second_season(school)
+    type_up_second_assembly(school)
 
     app = school.reopen("2028-09-10")
     school.make_adult("Denis")
@@ -201,6 +244,7 @@ def play_first_season(school: School) -> None:
     school.import_list(FIRST_LIST)
     for child in ("Léo", "Zoé"):
         app.members.set_guardian(school.find(child), school.find("Alice"))
+    record_statutes_and_officers(school)
     asked = {"Alice": 90, "Léo": 190, "Zoé": 171, "Bruno": 0, "Carla": 130, "Denis": 0, "Emma": 190, "Farid": 60}
     assert school.list_asked(2026) == asked
     check_screens_agree(app, asked=Decimal(831), received=ZERO, earlier=ZERO, to_renew=set())
@@ -234,6 +278,7 @@ def play_first_season(school: School) -> None:
     assert school.app.ledger.report().income == income
     school.pay_rent("2026-12-01", 300)
     assert school.deposit("2027-01-05") == 70
+    type_up_first_assembly(school, convene_first_assembly(school))
 
     import_members_list(school.reopen("2027-03-10"), build_members_list(MARCH_ORDER))
     assert school.list_asked(2026)["Gaël"] == 30
@@ -303,6 +348,165 @@ def play_second_season(school: School) -> None:
     school.reopen("2027-10-12")
     school.pay("Carla", 65, method=CASH)
     school.pay_rent("2027-12-01", 320)
+
+
+def record_statutes_and_officers(school: School) -> None:
+    for name, value in (("quorum", "1/2"), ("max_proxies", 1), ("voting_age", 16), ("guardian_votes", True)):
+        set_rule(school.app, name, value, MeetingKind.ORDINARY)
+    set_rule(school.app, "majority", "2/3", MeetingKind.EXTRAORDINARY)
+    set_rule(school.app, "majority_is_strict", False, MeetingKind.EXTRAORDINARY)
+    officers = (
+        (MandateFunction.PRESIDENT, school.find("Bruno")),
+        (MandateFunction.TREASURER, school.find("Alice")),
+        (MandateFunction.SECRETARY, school.find("Carla")),
+    )
+    school.app.committees.name_officers(NameOfficers(officers=officers))
+
+
+def convene_first_assembly(school: School) -> int:
+    app = school.reopen("2027-01-06")
+    meeting_id = app.meetings.save_meeting(
+        SaveMeeting(kind=MeetingKind.MIXED, held_on=date(2027, 1, 23), starts=time(18), room="Salle des fêtes")
+    )
+    for title, text in (("Cotisations", NEW_RATE), ("Budget", ""), ("Élection du conseil", "")):
+        app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title=title, details=text))
+    letters = app.meetings.convocation_letters(meeting_id)
+    channels = {row.party_id: (Channel.EMAIL if row.email else Channel.HAND,) for row in letters.addressees}
+    mailing_id = queue_mailing(
+        app,
+        letters,
+        channels,
+        enclosures=["convocation"],
+        sender=USER,
+        held_s=0,
+        letters_to=school.folder / "letters.pdf",
+    )
+    sent_count = 0
+    while (email := app.outbox.claim_next_email(USER)) is not None:
+        app.outbox.record_outcome(email.number, MessageState.ACCEPTED)
+        sent_count += 1
+    app.outbox.mark_sent(mailing_id)
+    assert sent_count == 3  # Emma, Farid, and one for the three Auberts
+    auberts = [row for row in app.outbox.messages(mailing_id) if row.address == "aubert@example.org"]
+    convocation = " ".join(read_pdf_body(file.content) for file in app.outbox.message_content(auberts[0].id).files)
+    assert all(name in convocation for name in ("Alice", "Léo", "Zoé"))
+    assert not find_missing_facts(
+        convocation, NEW_RATE, "Pour présenter votre candidature, adressez-vous à l’association."
+    )
+
+    app = school.reopen("2027-01-20")
+    app.proxies.record(
+        RecordProxy(meeting_id=meeting_id, giver_id=school.find("Carla"), holder_id=school.find("Bruno"))
+    )
+    return meeting_id
+
+
+def type_up_first_attendance(school: School, meeting_id: int) -> None:
+    meetings = school.app.meetings
+    school.tick(meeting_id, "Alice", "Bruno")
+    (carla,) = (row for row in meetings.attendance(meeting_id) if row.name == "Carla Costa")
+    assert (carla.presence, carla.represented_by) == (AttendanceStatus.REPRESENTED, "Bruno Blanc")
+    for giver, holder in (("Denis", "Bruno"), ("Farid", "Emma")):
+        meetings.record_presence(
+            RecordPresence(
+                meeting_id=meeting_id,
+                presence=AttendanceStatus.REPRESENTED,
+                party_id=school.find(giver),
+                holder_id=school.find(holder),
+            )
+        )
+    assert {row.name: row.proxy.standing for row in meetings.attendance(meeting_id) if row.proxy} == {
+        "Carla Costa": ProxyStatus.COUNTS,
+        "Denis Costa": ProxyStatus.UNUSED,
+        "Farid Faure": ProxyStatus.HOLDER_ABSENT,
+    }
+
+
+def type_up_first_assembly(school: School, meeting_id: int) -> None:
+    app = school.reopen("2027-01-30")
+    type_up_first_attendance(school, meeting_id)
+    school.begin_minutes(meeting_id)
+    rate, renamed, election = app.meetings.detail(meeting_id).agenda
+    app.minutes.write_topic(
+        SaveAgendaItem(
+            meeting_id=meeting_id,
+            item_id=renamed.id,
+            title="Modification des statuts : article 5",
+            details="L’article 5 est supprimé.",
+        )
+    )
+    for item, for_count in ((rate, 4), (renamed, 3)):
+        tally = VoteTally(for_count=for_count, against_count=5 - for_count)
+        app.minutes.correct_vote(
+            CorrectVote(
+                meeting_id=meeting_id,
+                agenda_item_id=item.id,
+                at=datetime(2027, 1, 23, 18, tzinfo=UTC),
+                counts=(GroupTally(tally=tally),),
+                stated=StatedResult(),
+            )
+        )
+    denis = StatedCandidate(person=school.find("Denis"))
+    app.minutes.type_up_election(
+        TypeUpElection(
+            meeting_id=meeting_id, agenda_item_id=election.id, body_id=CommitteeKind.BOARD, candidates=(denis,)
+        )
+    )
+    warnings = " ".join(check.text for check in app.minutes.checks(meeting_id) if not check.is_met)
+    minutes = school.finish_minutes(meeting_id)
+    assert not find_missing_facts(warnings, "non compté de Denis Costa", "non compté de Farid Faure")
+    assert not find_missing_facts(
+        minutes,
+        "4 membres présents, un représenté et 3 absents",
+        "Bruno Blanc détient le pouvoir de Carla Costa.",
+        "Le quorum est atteint : 5 présents ou représentés sur 8, pour 4 requis.",
+        f"{NEW_RATE} Résolution adoptée par 4 voix pour et une contre.",
+        "Modification des statuts : article 5",
+        "Résolution rejetée : 3 voix pour et 2 contre.",
+        "élit au conseil d’administration Denis Costa.",
+    )
+    assert "Absents (2)" not in minutes
+    assert school.list_board() == ["Alice", "Bruno", "Carla", "Denis"]
+
+
+def type_up_second_assembly(school: School) -> None:
+    app = school.reopen("2028-01-29")
+    meeting_id = app.meetings.save_meeting(
+        SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2028, 1, 22), starts=None)
+    )
+    item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection du conseil"))
+    school.tick(meeting_id, "Alice", "Bruno", "Carla", "Gaël")
+    school.begin_minutes(meeting_id)
+    bruno = StatedCandidate(person=school.find("Bruno"), offices=(MandateFunction.PRESIDENT,))
+    election = TypeUpElection(
+        meeting_id=meeting_id,
+        agenda_item_id=item_id,
+        body_id=CommitteeKind.BOARD,
+        candidates=(bruno, StatedCandidate(person=school.find("Hana"))),  # a mistake: Gaël was elected
+        staying_ids=frozenset(map(school.find, ("Alice", "Carla"))),
+        leaving_ids=frozenset({school.find("Denis")}),
+    )
+    election_id = app.minutes.type_up_election(election)
+    assert "élit Hana Henry" in school.finish_minutes(meeting_id)
+    assert school.list_board() == ["Alice", "Bruno", "Carla", "Hana"]
+
+    app = school.reopen("2028-02-05")
+    app.minute_book.correct(meeting_id)
+    candidates = (bruno, StatedCandidate(person=school.find("Gaël")))
+    app.minutes.type_up_election(replace(election, election_id=election_id, candidates=candidates))
+    minutes = school.finish_minutes(meeting_id)
+    assert not find_missing_facts(
+        minutes, "Version 2", "réélit", "Bruno Blanc", "élit Gaël Girard", "Denis Costa quitte"
+    )
+    pack = [read_pdf_body(content) for _name, content in app.minute_book.build_filing_pack(meeting_id).files]
+    _guide, filed_minutes, extract, officers = pack
+    assert filed_minutes == minutes
+    assert "élit Gaël Girard" in extract
+    assert not find_missing_facts(
+        officers, "Nouveaux", "GIRARD Gaël", "inchangés", "Bruno", "Alice", "Carla", "sortants", "COSTA Denis"
+    )
+    assert not any("Hana" in text for text in pack)
+    assert school.list_board() == ["Alice", "Bruno", "Carla", "Gaël"]
 
 
 def start_school(school: School, day: str = "2026-11-20") -> Application:
