@@ -11,9 +11,10 @@ from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAY
 from secretariat.features.committees.commands import EndMandate, NameOfficers, SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
-from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.minutes.commands import CorrectOpening, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.offices.text import is_office_election_title
+from secretariat.features.meetings.rules import AttendanceStatus, Ballot
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from tests.helpers.club import create_club
@@ -318,6 +319,10 @@ def test_an_election_corrected_elsewhere_is_not_overwritten(club):
 
 def test_correcting_finished_minutes_corrects_the_mandates(club):
     app = club.app
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=club.meeting_id, title="Questions", ballot=Ballot.NONE))
+    present = RecordPresence(meeting_id=club.meeting_id, presence=AttendanceStatus.PRESENT, party_id=club.alice)
+    app.meetings.record_presences([club.alice, club.denise], present)
+    app.meetings.admit_voters(club.meeting_id, [club.alice, club.denise])
     election_id = club.elect((Office.PRESIDENT, club.alice), body_id=CommitteeKind.BOARD)
     app.minutes.begin_minutes(club.meeting_id)
     app.minutes.correct_opening(
