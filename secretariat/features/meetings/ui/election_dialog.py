@@ -5,7 +5,7 @@ from __future__ import annotations
 import enum
 import re
 from collections.abc import Callable, Sequence
-from dataclasses import replace
+from dataclasses import fields, replace
 from datetime import date
 from functools import partial
 from typing import Any
@@ -43,9 +43,13 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 _SPARE_LINES = 24
 _ROUNDS = (0, 1)
 _MAIN_OFFICES = (MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY)
-_BALLOT_LABELS = {"ballot_count": N_("Voters"), "blank_count": N_("Blank"), "null_count": N_("Null")}
-_COUNT_LABELS = {"for_count": N_("For"), "against_count": N_("Against"), "abstention_count": N_("Abstentions")}
-_COPIED_KEYS = (*_COUNT_LABELS, "is_by_board", "is_accepted", "ends_at_next_assembly")
+_BALLOT_LABELS = dict(
+    zip((spec.name for spec in fields(StatedBallots)), (N_("Voters"), N_("Blank"), N_("Null")), strict=True)
+)
+_COUNT_KEYS = [spec.name for spec in fields(TypeUpElection) if spec.name.endswith("_count")]
+_COUNT_LABELS = dict(zip(_COUNT_KEYS, (N_("For"), N_("Against"), N_("Abstentions")), strict=True))
+# The counts and the yes-or-no options have the same name in the form, the command and the record.
+_COPIED_KEYS = (*_COUNT_KEYS, *(spec.name for spec in fields(TypeUpElection) if spec.default is False))
 
 
 class _Result(enum.StrEnum):

@@ -23,7 +23,6 @@ from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.finishing import FinishDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.club import create_club
@@ -218,11 +217,8 @@ def test_without_an_agenda_facts_are_added_under_the_typed_headings(club: MainWi
     view.text.insertPlainText("Les postes.\nLes statuts.\nLe verre.")
     add_below("Les statuts.", "Vote")
     submit_fact_dialog(wait, title="Adoption", is_unanimous=True)
-    add_below("Les postes.", "Élection du bureau")
-    offices = dialog(FormDialog)
-    set_control_value(offices.form.fields["president"].control, "Anne Allain")
-    offices.record.click()
-    wait()
+    add_below("Les postes.", "Élection")
+    submit_fact_dialog(wait, person_0="Anne Allain")
 
     pdf = BytesIO()
     app.minute_book.print_minutes(meeting.id, pdf)
