@@ -109,7 +109,7 @@ class FactDialog(ModalDialog):
                 self.form,
                 command,
                 self._save,
-                on_done=lambda _answer: self._on_done(follow_up),
+                on_done=lambda _answer: self._on_saved(follow_up),
                 on_refused=self._on_error,
                 owner=self,
             )
@@ -117,6 +117,11 @@ class FactDialog(ModalDialog):
     def _save(self, command: object) -> object:
         self.check_unchanged()
         return self._call(command)
+
+    def _on_saved(self, follow_up: Callable[[], object] | None) -> None:
+        self.accept()
+        if follow_up is not None:
+            follow_up()
 
     def _on_done(self, _answer: object) -> None:
         self.accept()
