@@ -154,7 +154,7 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
         "devis du piano",
     ):
         assert fact in text
-    assert "Anne Allain comme présidente, M. Bruno Barbier comme trésorier et Mme Anne Caron comme secrétaire" in text
+    assert "Anne Allain comme présidente, M. Bruno Barbier comme trésorier, Mme Anne Caron comme secrétaire" in text
     assert "acceptent leur mandat" not in text
     for name, votes in ELECTED.items():
         assert re.search(rf"{name}\W+{votes}", text)
