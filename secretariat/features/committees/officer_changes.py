@@ -303,7 +303,8 @@ class _Seating:
 
     def _change_offices(self, mandate: Mandate, offices: set[MandateFunction]) -> None:
         """Change a mandate that starts at the election; end an older one, and continue it under the new offices."""
-        is_bureau, is_elected = mandate.body_id == self._bureau_id, mandate.person_id in self._elected
+        is_bureau = mandate.body_id == self._bureau_id
+        is_elected = mandate.person_id in self._elected
         won = self._renewal.elected.get(mandate.person_id, ElectedPerson())
         is_same = _get_offices(mandate) == offices
         if (won.title or won.replaces_offices) and (is_elected or not is_bureau):

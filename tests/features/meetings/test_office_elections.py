@@ -17,8 +17,10 @@ from secretariat.features.meetings.offices.text import is_office_election_title
 from secretariat.features.meetings.rules import AttendanceStatus, Ballot
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
+from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.workstations import other_workstation
 
 
@@ -317,18 +319,79 @@ def test_an_election_corrected_elsewhere_is_not_overwritten(club):
             club.elect_board(club.denise, election_id=election_id, version=version)
 
 
+def finish_minutes(club, meeting_id):
+    app = club.app
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Questions", ballot=Ballot.NONE))
+    present = RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=club.alice)
+    app.meetings.record_presences([club.alice, club.denise], present)
+    app.meetings.admit_voters(meeting_id, [club.alice, club.denise])
+    app.minutes.begin_minutes(meeting_id)
+    app.minutes.correct_opening(CorrectOpening(meeting_id=meeting_id, chaired_by="Alice Zola", secretary="Denise Roy"))
+    app.minute_book.finish(meeting_id)
+
+
+@pytest.mark.parametrize("kind", [CommitteeKind.BUREAU, CommitteeKind.BOARD])
+def test_a_correction_does_not_outlast_a_later_finished_assembly(club, kind):
+    election_id = club.elect((Office.PRESIDENT, club.alice), (Office.VICE_PRESIDENT, club.bruno), body_id=kind)
+    finish_minutes(club, club.meeting_id)
+    later_id = club.add_meeting(club.day + timedelta(days=5))
+    club.elect(
+        (Office.PRESIDENT, club.camille), (Office.VICE_PRESIDENT, club.denise), meeting_id=later_id, body_id=kind
+    )
+    finish_minutes(club, later_id)
+    before = club.officers()
+    club.app.minute_book.correct(club.meeting_id)
+    club.elect(
+        (Office.PRESIDENT, club.alice), (Office.VICE_PRESIDENT, club.etienne), body_id=kind, election_id=election_id
+    )
+    assert club.officers(club.day) == {"Alice": "Présidente", "Étienne": "Vice-président"}
+    assert club.officers() == {name.replace("Bruno", "Étienne"): title for name, title in before.items()}
+    assert club.signatories() == [("Camille Morel", "Président")]
+    assert club.app.minute_book.verify() is None
+    club.app.undo()
+    assert club.officers() == before
+
+
+@pytest.mark.parametrize("is_erased", [True, False])
+def test_a_correction_keeps_someone_erased_or_merged_since(club, is_erased):
+    app = club.app
+    election_id = club.elect((Office.PRESIDENT, "Paul Neuf"))
+    finish_minutes(club, club.meeting_id)
+    club.elect((Office.PRESIDENT, club.alice), meeting_id=club.add_meeting(club.day + timedelta(days=5)))
+    paul = app.voting.election(election_id).candidates[0].person_id
+    if is_erased:
+        app.privacy.anonymise([paul])
+    else:
+        app.merge.merge(MergeRecords(kept_id=club.bruno, absorbed_id=paul))
+    assert app.minute_book.verify() is None
+    app.minute_book.correct(club.meeting_id)
+    club.elect((Office.PRESIDENT, paul), (Office.TREASURER, club.denise), election_id=election_id)
+    app.minute_book.finish(club.meeting_id)
+    assert "Paul Neuf" in club.statement()
+    assert club.officers() == {"Alice": "Présidente", "Denise": "Trésorière"}
+    assert club.signatories() == [("Alice Zola", "Présidente")]
+    assert app.minute_book.verify() is None
+
+
+def test_a_correction_changes_the_title_and_place(club):
+    book = club.app.minute_book
+    finish_minutes(club, club.meeting_id)
+    book.correct(club.meeting_id)
+    club.app.minutes.correct_opening(
+        CorrectOpening(
+            meeting_id=club.meeting_id, chaired_by="Alice Zola", secretary="", title="AG de rentrée", city="Redon"
+        )
+    )
+    text = flat(" ".join(texts(book.signed_document_pdf(book.finish(club.meeting_id)))))
+    assert "AG de rentrée" in text
+    assert "Redon" in text
+    assert book.verify() is None
+
+
 def test_correcting_finished_minutes_corrects_the_mandates(club):
     app = club.app
-    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=club.meeting_id, title="Questions", ballot=Ballot.NONE))
-    present = RecordPresence(meeting_id=club.meeting_id, presence=AttendanceStatus.PRESENT, party_id=club.alice)
-    app.meetings.record_presences([club.alice, club.denise], present)
-    app.meetings.admit_voters(club.meeting_id, [club.alice, club.denise])
     election_id = club.elect((Office.PRESIDENT, club.alice), body_id=CommitteeKind.BOARD)
-    app.minutes.begin_minutes(club.meeting_id)
-    app.minutes.correct_opening(
-        CorrectOpening(meeting_id=club.meeting_id, chaired_by="Alice Zola", secretary="Denise Roy")
-    )
-    app.minute_book.finish(club.meeting_id)
+    finish_minutes(club, club.meeting_id)
     app.minute_book.correct(club.meeting_id)
     club.elect((Office.PRESIDENT, club.bruno), body_id=CommitteeKind.BOARD, election_id=election_id)
     app.minute_book.finish(club.meeting_id)

@@ -41,7 +41,11 @@ _BOARD_MEETING_COUNT = 4
 
 def create_older_meetings(demo: DemoContext) -> None:
     """Create the mandates and, in a full demonstration, the meetings held before the last assembly."""
-    app, profile, today, board, address = demo.app, demo.profile, demo.today, demo.board, _build_address(demo)
+    app = demo.app
+    profile = demo.profile
+    today = demo.today
+    board = demo.board
+    address = _build_address(demo)
     report_year = compute_report_year(today)
     held_on = compute_past_assembly_date(profile, today, report_year)
     create_demo_mandates(app, board, held_on, compute_next_assembly_date(today))
@@ -81,7 +85,8 @@ def find_last_assembly(app: Application) -> MeetingRow:
 def create_latest_meetings(demo: DemoContext) -> None:
     """Hold the last assembly and the board meetings since then, with their minutes, and plan the next meetings."""
     app, profile, today, board, address = demo.app, demo.profile, demo.today, demo.board, _build_address(demo)
-    random, coming_on = demo.random, compute_next_assembly_date(today)
+    random = demo.random
+    coming_on = compute_next_assembly_date(today)
     held_on = compute_past_assembly_date(profile, today, compute_report_year(today))
     president = board.people[0].name
     past = LiveMeetingSimulator(app=app, meeting_id=find_last_assembly(app).id, held_on=held_on, zone=app.zone)

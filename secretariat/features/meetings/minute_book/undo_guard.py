@@ -13,6 +13,7 @@ from secretariat.db.model_base import Base
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import (
     MEETING_TABLES,
+    MUTABLE_COLUMNS,
 )
 from secretariat.features.meetings.minute_book.rules import (
     APPROVAL_COLUMNS,
@@ -21,7 +22,14 @@ from secretariat.features.meetings.models import Meeting, MeetingDocument, Meeti
 from secretariat.features.meetings.service.base_and_state_checks import (
     check_minutes_not_signed,
 )
-from secretariat.features.meetings.voting.models import BallotMark, CandidateVotes, ElectionRound, Resolution
+from secretariat.features.meetings.voting.models import (
+    BallotMark,
+    Candidate,
+    CandidateVotes,
+    Election,
+    ElectionRound,
+    Resolution,
+)
 
 
 def _build_paths() -> dict[str, tuple[tuple[str, str], ...]]:
@@ -44,10 +52,16 @@ _PATHS = _build_paths()
 
 
 def check_replay_allowed(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
-    """Raise ``MinutesLockedError`` if an undo or redo changes finished minutes, apart from their later approval."""
+    """Raise ``MinutesLockedError`` if an undo or redo changes finished minutes, apart from approval and mandates."""
     for change in changes:
         values = {**(change.before or {}), **(change.after or {})} if change.operation != "block" else {}
         if change.table == MeetingMinutes.__tablename__ and values and values.keys() <= set(APPROVAL_COLUMNS):
+            continue
+        if (
+            change.table in (Election.__tablename__, Candidate.__tablename__)
+            and values
+            and values.keys() <= MUTABLE_COLUMNS
+        ):
             continue
         meeting_id = _find_meeting_id(unit.session, change.table, change.first_id, values)
         if meeting_id is not None and (meeting := unit.session.get(Meeting, meeting_id)) is not None:

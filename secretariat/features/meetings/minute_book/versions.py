@@ -78,15 +78,18 @@ def _archive_document(
     """Chain ``values`` after the last document, and store the document as a PDF that bears their fingerprint."""
     session = unit.session
     unit.take_number(_LOCK_SERIES)
-    last, seal = queries.find_last_signed_document(session), queries.find_last_seal(session)
-    previous, after_seal = last.fingerprint if last else "", seal.number if seal else 0
+    last = queries.find_last_signed_document(session)
+    seal = queries.find_last_seal(session)
+    previous = last.fingerprint if last else ""
+    after_seal = seal.number if seal else 0
     content = _build_base_content(unit, meeting, kind, last) | {
         "signed_on": signed_on.isoformat(),
         "after_seal": after_seal,
         "quotes": _build_quotes(seal),
         **values,
     }
-    text, pdf = to_canonical_json(content), io.BytesIO()
+    text = to_canonical_json(content)
+    pdf = io.BytesIO()
     fingerprint = compute_chain_fingerprint(previous, text)
     write_minutes(
         pdf,
@@ -115,7 +118,8 @@ def _archive_document(
 def _seal_document(unit: WriteUnit, meeting: Meeting, document: SignedDocument, version: int, today: date) -> Seal:
     """Enter an archived document in the minute book under the next number, keeping its PDF."""
     unit.take_number(_LOCK_SERIES)
-    session, number = unit.session, unit.take_number(queries.SERIES)
+    session = unit.session
+    number = unit.take_number(queries.SERIES)
     session.flush()
     session.expire_all()
     last = queries.find_last_seal(session)
@@ -131,7 +135,8 @@ def _seal_document(unit: WriteUnit, meeting: Meeting, document: SignedDocument, 
         "pdf": document.pdf_digest,
         "quotes": _build_quotes(document, queries.find_last_signed_document(session)),
     }
-    previous, text = last.fingerprint if last else "", to_canonical_json(content)
+    previous = last.fingerprint if last else ""
+    text = to_canonical_json(content)
     return unit.add(
         Seal(
             number=number,

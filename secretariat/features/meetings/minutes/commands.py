@@ -202,7 +202,7 @@ class RecordExternalConvocation:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CorrectOpening:
-    """Correct a meeting's opening officers, room, and opening and closing times; None keeps a value.
+    """Correct a meeting's opening officers, title, place, and opening and closing times; None keeps a value.
 
     A meeting that was not run live stores only ``hours``, its optional start and end.
     """
@@ -211,7 +211,11 @@ class CorrectOpening:
     chaired_by: str
     secretary: str
     tellers: str = ""
+    title: str | None = None
     room: str | None = None
+    street: str | None = None
+    postcode: str | None = None
+    city: str | None = None
     opened_at: datetime | None = None
     closed_at: datetime | None = None
     hours: tuple[time | None, time | None] | None = None

@@ -24,14 +24,17 @@ class MinutesEditorData:
     usual_officers: Mapping[str, str] = field(default_factory=dict)  # chair and secretary, from the mandates
 
 
+TITLE_AND_PLACE_FIELDS = ("title", "room", "street", "postcode", "city")
+
+
 def get_opening_values(facts: MeetingFacts, detail: LiveMeetingDetail) -> dict[str, object]:
-    """Return a meeting's officers, room and times by field name, to prefill the correction form."""
+    """Return a meeting's officers, title, place and times by field name, to prefill the correction form."""
     officers = detail.officers[0]
     return {
         "chaired_by": officers.chaired_by or (facts.chair.text if facts.chair else ""),
         "secretary": officers.secretary or (facts.secretary.text if facts.secretary else ""),
         "tellers": detail.tellers,
-        "room": detail.meeting.room,
+        **{name: getattr(detail.meeting, name) for name in TITLE_AND_PLACE_FIELDS},
         "opened_at": facts.opened_at or detail.meeting.starts,
         "closed_at": facts.closed_at or detail.meeting.ends,
     }

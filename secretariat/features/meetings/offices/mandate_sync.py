@@ -50,20 +50,35 @@ class SeatNotAllowedError(UserError):
 def reapply_elections(unit: WriteUnit, since: date) -> Iterator[None]:
     """Take back the offices won from ``since`` on, run the block, then apply the closed elections in date order.
 
-    The offices then do not depend on the order in which facts were typed. Finished minutes are left as they are.
+    The offices then do not depend on the order in which facts were typed. The elections of finished minutes take
+    part only if an earlier election changes.
     """
     query = (
         select(Election, Meeting)
         .join(Meeting, Meeting.id == Election.meeting_id)
-        .where(Election.is_closed, Meeting.held_on >= since, Meeting.minutes_state.not_in(LOCKED_MINUTES))
+        .where(Election.is_closed, Meeting.held_on >= since)
         .order_by(Meeting.held_on, Election.id)
     )
+    finished = unit.session.scalars(query.where(Meeting.minutes_state.in_(LOCKED_MINUTES))).all()
+    kept_ids = [row.id for row in finished if since == SINCE_ALWAYS or not _has_all_its_mandates(unit, row)]
+    query = query.where(Election.id.not_in(kept_ids))
     applied = [(row.mandate_changes["day"], row.id, row) for row in unit.session.scalars(query) if row.mandate_changes]
     edits = {election_id: _reverse(unit, election) for _day, election_id, election in sorted(applied, reverse=True)}
     yield
     for election, meeting in unit.session.execute(query.where(Meeting.state != MeetingState.CANCELLED)).all():
         _apply(unit, meeting, election, edits.get(election.id, {}))
     unit.session.flush()
+
+
+def _has_all_its_mandates(unit: WriteUnit, election: Election) -> bool:
+    """Return whether an election can be applied again without bringing back a mandate that a user deleted."""
+    if not election.mandate_changes:
+        return False
+    mandate_ids = list(election.mandate_changes["added"])
+    if unit.get(Committee, election.body_id).kind is not CommitteeKind.BUREAU:
+        candidates = election_queries.load_candidates(unit.session, election.id)
+        mandate_ids += [row.mandate_id for row in candidates if keeps_seat(row)]
+    return all(mandate_id and unit.session.get(Mandate, mandate_id) for mandate_id in mandate_ids)
 
 
 # By (committee id, person id): the values that a mandate has now, and those that the election gave it.

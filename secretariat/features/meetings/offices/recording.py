@@ -220,7 +220,8 @@ def _save_candidates(unit: WriteUnit, election: Election, command: TypeUpElectio
         if record.organisation_id != typed.organisation_id:
             take_back_seat(unit, record)
         member_id = typed.organisation_id or person.id
-        record.name = person.name
+        if not (record.name and person.is_archived):  # The minutes keep the name of someone erased since.
+            record.name = person.name
         record.born_on = record.born_on or person.born_on
         record.joined_on = election_queries.load_join_dates(unit.session, [member_id]).get(member_id)
         record.organisation_id = typed.organisation_id

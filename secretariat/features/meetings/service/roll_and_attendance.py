@@ -175,7 +175,8 @@ class RollActions(MeetingsServiceBase):
                 for line in load_records_by(unit.session, RollLine.roll_id, roll.id):
                     if line.party_id in party_ids and not line.may_vote:
                         note = find_guardian_note(line.reasons)
-                        line.may_vote, line.votes = True, votes.get(line.membership_id or 0, 1)
+                        line.may_vote = True
+                        line.votes = votes.get(line.membership_id or 0, 1)
                         line.reasons = [] if note is None else [list(note)]
                         line.correction = _("Right to vote confirmed")
                         if line.party_id in attendance:

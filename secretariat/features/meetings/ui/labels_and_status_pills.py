@@ -115,11 +115,6 @@ def build_meeting_state_pill(meeting: MeetingDetail) -> PillSpec:
     return PillSpec(text=text, tone=tone, sign=sign)
 
 
-def format_to_send_count(count: int) -> str:
-    """Format the number of convocations still to send, e.g. « 153 convocations à envoyer »."""
-    return ngettext("{count} convocation to send", "{count} convocations to send", count)
-
-
 def format_sending_progress(progress: ConvocationProgress) -> str:
     """Format the delivery progress of convocations, counted in members: a household may share one message."""
     parts = []

@@ -76,7 +76,7 @@ MEETING_TABLES: tuple[tuple[type[Record], str, type[Record] | None], ...] = (
     (ElectionRound, "election_id", Election),
 )
 # Columns that still change after the meeting.
-_MUTABLE_COLUMNS = frozenset({"version", "mandate_id", Election.mandate_changes.key})
+MUTABLE_COLUMNS = frozenset({"version", "mandate_id", Election.mandate_changes.key})
 
 
 def build_meeting_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]:
@@ -153,7 +153,7 @@ def _add_former_vote_columns(resolutions: list[dict[str, Any]], counts: list[dic
 
 def _dump_minutes(session: Session, meeting_id: int) -> dict[str, Any] | None:
     record = find_record_by(session, MeetingMinutes.meeting_id, meeting_id)
-    return None if record is None else _dump_columns(record, exclude=_MUTABLE_COLUMNS)
+    return None if record is None else _dump_columns(record, exclude=MUTABLE_COLUMNS)
 
 
 def _dump_rows(session: Session, model: type[Record], column: str, parent_ids: list[int]) -> list[dict[str, Any]]:
@@ -161,7 +161,7 @@ def _dump_rows(session: Session, model: type[Record], column: str, parent_ids: l
         return []
     table: Table = model.__table__  # type: ignore[assignment]
     query = select(model).where(table.c[column].in_(parent_ids)).order_by(table.c.id)
-    return [_dump_columns(row, exclude=_MUTABLE_COLUMNS) for row in session.scalars(query)]
+    return [_dump_columns(row, exclude=MUTABLE_COLUMNS) for row in session.scalars(query)]
 
 
 def _dump_columns(row: Record, *, exclude: frozenset[str]) -> dict[str, Any]:

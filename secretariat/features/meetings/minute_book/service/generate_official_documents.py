@@ -206,7 +206,8 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         with self._store.read() as unit:
             session, meeting, today = unit.session, unit.get(Meeting, meeting_id), self._today(unit)
             check_minutes_finished(meeting)
-            detail, documents = self._load_detail(unit, meeting_id), queries.load_current_documents(session, meeting)
+            detail = self._load_detail(unit, meeting_id)
+            documents = queries.load_current_documents(session, meeting)
             recipients = [
                 copy_fields(MemberAddressee, row, party_id=row.id)
                 for row in load_minutes_recipients(session, meeting, today)

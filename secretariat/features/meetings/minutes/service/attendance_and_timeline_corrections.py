@@ -33,7 +33,7 @@ from secretariat.features.meetings.live_meeting.service.service_base import (
 )
 from secretariat.features.meetings.minutes.commands import CorrectMovement, CorrectOpening, CorrectPause
 from secretariat.features.meetings.minutes.queries import load_meeting_facts
-from secretariat.features.meetings.minutes.rows import get_opening_values
+from secretariat.features.meetings.minutes.rows import TITLE_AND_PLACE_FIELDS, get_opening_values
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.minutes.service.save_text_and_annexes import (
     MinutesTextActions,
@@ -45,6 +45,7 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.proxies.mutations import changing_attendance
 from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.service import format_default_meeting_title
 from secretariat.features.meetings.voting.vote_times import load_vote_decision_times
 
 
@@ -171,7 +172,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             self._touch_minutes(unit, meeting)
 
     def correct_opening(self, command: CorrectOpening) -> None:
-        """Correct a meeting's chair, secretary, tellers, room, and opening and closing times."""
+        """Correct a meeting's chair, secretary, tellers, title, place, and opening and closing times."""
         with self._store.write("") as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             unit.label(N_("Officers of meeting “{title}” recorded"), title=meeting.title)
@@ -199,8 +200,10 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                     secretary,
                     collapse_spaces(command.tellers),
                 )
-            if command.room is not None:
-                meeting.room = collapse_spaces(command.room)
+            for name in TITLE_AND_PLACE_FIELDS:
+                if (value := getattr(command, name)) is not None:
+                    setattr(meeting, name, collapse_spaces(value))
+            meeting.title = meeting.title or format_default_meeting_title(meeting.kind, meeting.held_on)
             if live_meeting is not None and live_meeting.opened_at is not None and live_meeting.closed_at is not None:
                 self._correct_times(
                     unit,

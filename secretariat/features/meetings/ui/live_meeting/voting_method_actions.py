@@ -59,7 +59,8 @@ class LiveVotingMethodActions:
             )
             disabled: dict[VotingMethod, str] = {}
         elif point.resolution is not None:
-            current = proposed = VotingMethod.FOR_AGAINST
+            current = VotingMethod.FOR_AGAINST
+            proposed = VotingMethod.FOR_AGAINST
             may_elect = point.item is not None and point.resolution.state is ResolutionState.PENDING
             reason = _("only for an agenda item, before its vote opens")
             disabled = {} if may_elect else dict.fromkeys(_CANDIDATE_METHODS, reason)

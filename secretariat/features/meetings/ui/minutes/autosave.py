@@ -82,7 +82,8 @@ class MinutesAutosaver(QObject):
             self.needs_save = True
             self._save_timer.start()
         elif typed == saved_text or not self.is_busy:
-            self._base = self._text = saved_text
+            self._base = saved_text
+            self._text = saved_text
         self.changed.emit()
 
     def resolve_conflict(self, keeps_mine: bool) -> None:
@@ -92,7 +93,9 @@ class MinutesAutosaver(QObject):
             self._base = None
             self.save_now()
         else:
-            self._is_edited = self.needs_save = self.has_failed = False
+            self._is_edited = False
+            self.needs_save = False
+            self.has_failed = False
             self._context.drafts.discard(self._draft_name)
             self.receive(self.saved_text or "")
 
@@ -135,7 +138,8 @@ class MinutesAutosaver(QObject):
             return
         self._job, self.has_failed = None, False
         self.has_conflict = False
-        self.saved_text = self._base = sent
+        self.saved_text = sent
+        self._base = sent
         self.needs_save = self.text != sent
         if not self.needs_save:
             self._context.drafts.discard(self._draft_name)

@@ -102,7 +102,8 @@ class MinutesView(Panel):
         self.text = MinutesTextEdit()
         self.actions_ = MinutesFactActions(context, self.text, self.save_now)
         self.workflow = MinutesWorkflow(context, self, self.save_now)
-        self.top, self.signed = MinutesHeader(context, self.workflow), FinishedMinutesPanel(context, self.workflow)
+        self.top = MinutesHeader(context, self.workflow)
+        self.signed = FinishedMinutesPanel(context, self.workflow)
         self.outline, self.missing = MinutesOutline(self.text), MissingItemsPanel()
         self.guide = MissingItemNavigator(context, self)
         self.outline_button = button(
@@ -148,7 +149,9 @@ class MinutesView(Panel):
             if self.autosaver is not None:
                 self.autosaver.save_with_draft()
                 self.autosaver.changed.disconnect(self._refresh)
-            self._page = self._row = self._open_panel = None
+            self._page = None
+            self._row = None
+            self._open_panel = None
             self.text.reset()
             self.guide.reset()
             self.autosaver = MinutesAutosaver(self._context, detail.id, self.text.body, self)

@@ -29,11 +29,16 @@ from secretariat.features.meetings.minutes.commands import (
     CorrectPause,
     RecordExternalConvocation,
 )
-from secretariat.features.meetings.minutes.rows import MinutesEditorData, get_opening_values
+from secretariat.features.meetings.minutes.rows import TITLE_AND_PLACE_FIELDS, MinutesEditorData, get_opening_values
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.features.meetings.minutes.rules.meeting_facts import AnnexFact
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.rules import CONVOCATION_WAYS, VERBAL_CONVOCATION, AttendanceStatus
+from secretariat.features.meetings.rules import (
+    CONVOCATION_WAYS,
+    HELD_MEETING_STATES,
+    VERBAL_CONVOCATION,
+    AttendanceStatus,
+)
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.members.rules import Channel
 from secretariat.ui.actions import act
@@ -220,25 +225,32 @@ def open_note_dialog(location: MinutesLocation, note_id: int) -> FactDialog:
 
 
 def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactDialog:
-    """Open a dialog to correct the meeting's officers, room, and opening and closing times."""
+    """Open a dialog to correct the meeting's officers, title, place, and opening and closing times."""
     facts, detail = location.page.facts, location.page.live_meeting
     initial_values, is_closed = get_opening_values(facts, detail), detail.closed_at is not None
-    dialog = location.build_dialog(_("Officers, place and times"), height=400)
+    # Until the meeting is held, its own form changes what the convocation announces.
+    is_held = detail.meeting.state in HELD_MEETING_STATES
+    dialog = location.build_dialog(_("Officers, place and times"), height=540 if is_held else 400)
     form = dialog.form
     form.add("chaired_by", _("Chair of the meeting"), location.build_person_field(), 6)
     form.add("secretary", _("Secretary of the meeting"), location.build_person_field(), 6)
     form.add("tellers", _("Tellers"), QLineEdit())
     form.add("room", _("Room"), QLineEdit(), 6)
-    if is_closed or (detail.opened_at is None and not detail.meeting.issued_count):  # Else the hour was announced.
+    if is_closed or (detail.opened_at is None and (is_held or not detail.meeting.issued_count)):
         form.add("opened_at", _("Opened at"), TimeEdit(), 3, required=is_closed)
     if is_closed or detail.opened_at is None:
         form.add("closed_at", _("Closed at"), TimeEdit(), 3, required=is_closed)
+    if is_held:
+        form.add("street", _("Address"), QLineEdit(), 6)
+        form.add("postcode", _("Postcode"), QLineEdit(), 3)
+        form.add("city", _("Town"), QLineEdit(), 3)
+        form.add("title", _("Title"), QLineEdit())
 
     def build_command(values: dict[str, Any]) -> CorrectOpening:
         return CorrectOpening(
             meeting_id=location.meeting_id,
             tellers=values.get("tellers", ""),
-            room=values["room"],
+            **{name: values.get(name) for name in TITLE_AND_PLACE_FIELDS},
             chaired_by=location.resolve_full_name("chaired_by", values["chaired_by"]),
             secretary=location.resolve_full_name("secretary", values["secretary"]),
             hours=(values.get("opened_at", detail.meeting.starts), values["closed_at"])

@@ -184,7 +184,8 @@ class FinishedMinutesPanel(Panel):
             self._add_task("people", "plum", title, _("enter their offices on the board’s page"), see)
 
     def _show_approval(self, meeting: MeetingDetail, approval: ApprovalRow) -> None:
-        later, name = approval.approving, _format_approving_meeting(meeting, approval.approving)
+        later = approval.approving
+        name = _format_approving_meeting(meeting, approval.approving)
         if approval.approved_on is not None:
             detail = _("on {date}", date=format_date(approval.approved_on))
             title = _("Approved by {meeting}", meeting=name) if later else pgettext("minutes", "Approved")

@@ -121,7 +121,8 @@ class ShortMinutesAutosaver(QObject):
 
     def forget_edits(self) -> None:
         self._timer.stop()
-        self.content = self._base = self.page.content
+        self.content = self.page.content
+        self._base = self.page.content
         self.is_correcting = False
         self.problem = ""
         self.has_conflict = False
