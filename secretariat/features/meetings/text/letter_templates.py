@@ -219,7 +219,9 @@ MINUTES = TemplateType(
     label=N_("Letter with the minutes"),
     fields=_BASIC_FIELDS,
     placeholders=(
-        Placeholder(mark="[empreinte]", label=N_("Verification code"), origin=N_("calculated from the signed minutes")),
+        Placeholder(
+            mark="[empreinte]", label=N_("Verification code"), origin=N_("calculated from the finished minutes")
+        ),
     ),
 )
 MINUTES_REVIEW = TemplateType(name="minutes_review", label=N_("Draft minutes to review"), fields=_BASIC_FIELDS)

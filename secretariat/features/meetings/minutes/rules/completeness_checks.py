@@ -240,7 +240,9 @@ def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
             hint=_("This person chairs the meeting or takes its minutes, but is counted as absent."),
         )
     for vote in facts.resolutions if is_typed_up else ():
-        if vote.tally is not None and vote.tally.total > facts.attendance.vote_count + vote.advance_count:
+        if vote.tally is None or vote.has_excess_votes:  # The vote has its own check.
+            continue
+        if vote.tally.total > facts.attendance.vote_count + vote.advance_count:
             yield warn(
                 reason=(N_("the voters of resolution {number}"), {"number": vote.number}),
                 hint=_("There are more votes than voters. Correct the figures."),

@@ -117,7 +117,7 @@ class ShortMinutesView(Page):
             on=lambda: self._when_saved(self._finish),
             needs=Permission.SECRETARIAT,
         )
-        self.finish.setToolTip(_("Sign the notes and add them to the minute book"))
+        self.finish.setToolTip(_("Add the notes to the minute book"))
         self.correct = button(pgettext("notes", "Correct"), icon="edit", on=self._start_correction)
 
     def _lay_out(self) -> None:
