@@ -140,12 +140,14 @@ class RecordPresence:
     organisation: str = ""
     title: str = ""
     holder_id: int | None = None
+    holder_attendance_id: int | None = None  # instead of ``holder_id``, for a guest known only by name
     attendance_id: int | None = None
 
     def __post_init__(self) -> None:
         if self.party_id is None and not self.name.strip():
             raise ValidationError({"name": UserError(N_("Enter the name of the person who attended."))})
-        if self.presence is AttendanceStatus.REPRESENTED and None in (self.party_id, self.holder_id):
+        holder = self.holder_id or self.holder_attendance_id
+        if self.presence is AttendanceStatus.REPRESENTED and None in (self.party_id, holder):
             raise ValidationError({"holder_id": UserError(N_("Specify who represents this member."))})
 
 

@@ -135,6 +135,7 @@ def test_the_minutes_name_the_pouvoirs_used_online_and_those_that_come_late(held
     held.clock.instant = EVENING.replace(hour=19)
     held.app.live_meeting.check_in(MeetingCheckIn(meeting_id=held.meeting, party_id=held.members[4]))
     assert "a voté avec le pouvoir d" in minutes(held)
+    assert ") a voté avec" not in minutes(held)  # Which of a company's contacts voted is not recorded.
     assert "rejoint la séance à 19 h 30, avec le pouvoir d" in minutes(held)
     assert len(held.app.minutes.facts(held.meeting).attendance.imported_voters) == 2
 

@@ -15,7 +15,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.questions import answering
 from secretariat.features.association.models import StatuteParameter
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.commands import RecordPresence, SaveMinutes
+from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMinutes
 from secretariat.features.meetings.dashboard import load_assembly_figure
 from secretariat.features.meetings.live_meeting.commands import (
     CorrectRoll,
@@ -30,6 +30,7 @@ from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.proxies.rules import ProxyStatus
 from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.enums import VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
@@ -387,3 +388,70 @@ def test_a_proxy_is_worth_what_its_form_says(app: Application, assembly: Assembl
     second = app.planning.call_second_meeting(CallSecondMeeting(meeting_id=assembly.id, held_on=window.proposed_on))
     assert app.proxies.detail(second).counting == (0 if is_forbidden else 1)
     assert app.meetings.detail(second).sending.days_left == 0
+
+
+@pytest.mark.parametrize(("members_only", "counted"), [(False, 2), (True, 1)])
+def test_a_guest_holds_a_proxy_unless_the_statutes_forbid_it(
+    app: Application, assembly: Assembly, members_only: bool, counted: int
+) -> None:
+    assembly.set_rules(proxies_members_only=members_only)
+    resolution = add_resolution(app, assembly.id)
+    assembly.tick("Abeille")
+    guest_id = app.meetings.record_presence(
+        RecordPresence(meeting_id=assembly.id, name="Zoé Petit", presence=AttendanceStatus.PRESENT)
+    )
+    app.meetings.record_presence(
+        RecordPresence(
+            meeting_id=assembly.id,
+            party_id=assembly.members["Perdue"],
+            presence=AttendanceStatus.REPRESENTED,
+            holder_attendance_id=guest_id,
+        )
+    )
+    counts = (GroupTally(tally=VoteTally(for_count=counted)),)
+    app.minutes.correct_vote(
+        CorrectVote(meeting_id=assembly.id, resolution_id=resolution, at=EVENING, counts=counts, stated=StatedResult())
+    )
+    assert app.meetings.quorum(assembly.id).counted == counted
+    assert ("Zoé Petit détient le pouvoir" in assembly.read()) is not members_only
+    assert any("Zoé Petit" in row.note for row in app.minutes.attendance_sheet(assembly.id).rows) is not members_only
+
+
+def test_the_proxies_of_a_closed_sitting_can_be_corrected(app: Application, assembly: Assembly) -> None:
+    assembly.set_rules(max_proxies=1, proxies_days=2)
+    resolution = add_resolution(app, assembly.id)
+    assembly.give_proxy("Perdue", "Abeille")
+    assembly.give_proxy("Doyenne", "Abeille")
+    assembly.arrive("Abeille", "Tramontane")
+    assembly.open()
+    assembly.adopt(resolution, 3)
+    assembly.close_and_read()
+    assembly.wait()
+    used, void = app.proxies.detail(assembly.id).rows
+    app.proxies.overrule(void.id)
+    assert "quorum est atteint : 4" in assembly.read()
+    assert "malgré une irrégularité" in assembly.read()
+    app.proxies.remove(void.id)
+    with pytest.raises(UserError, match="3 voix"):
+        app.proxies.remove(used.id)
+    assembly.give_proxy("Doyenne", "Tramontane")
+    assert "quorum est atteint : 4" in assembly.read()
+    assert sum(row.presence is AttendanceStatus.REPRESENTED for row in app.meetings.attendance(assembly.id)) == 2
+
+
+def test_a_second_convocation_cites_no_rule_that_was_not_entered(app: Application, assembly: Assembly) -> None:
+    forget_rules(app, "quorum", "second_without_quorum")
+    with app.store.write("Second convocation") as unit:
+        unit.get(Meeting, assembly.id).rank = 2
+    assembly.tick("Abeille")
+    assert "valablement" not in assembly.read()
+
+
+def test_a_late_item_and_its_resolution_are_reported_once(app: Application, assembly: Assembly) -> None:
+    app.meetings.convene(assembly.id)
+    item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=assembly.id, title="Don"))
+    app.voting.save_resolution(
+        SaveResolution(meeting_id=assembly.id, agenda_item_id=item_id, title="Don", explanation="Urgence")
+    )
+    assert assembly.read().count("après l’envoi") == 1
+    assert "Urgence" in assembly.read()

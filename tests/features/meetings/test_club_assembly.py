@@ -11,6 +11,8 @@ from secretariat.core.i18n import get_language, set_language
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.questions import answering
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
+from secretariat.features.committees.commands import NameOfficers
+from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
@@ -193,3 +195,29 @@ def test_questions_on_the_statutes_wait_for_the_first_assembly(app: Application,
     assert not app.statutes.is_interview_due()
     plan_assembly(app)
     assert app.statutes.is_interview_due()
+
+
+@pytest.mark.parametrize("accepts", [True, False])
+def test_checking_in_a_parent_offers_the_children(app: Application, families: Families, accepts: bool) -> None:
+    app.members.set_guardian(families.hugo, families.monique)
+    meeting_id = plan_assembly(app, app.today)
+    with answering(lambda _question: accepts):
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=families.monique))
+    assert (families.hugo in app.live_meeting.snapshot(meeting_id).present) is accepts
+
+
+def test_the_closing_list_does_not_repeat_the_guardian_note(app: Application, families: Families) -> None:
+    meeting_id = plan_assembly(app, app.today)
+    app.meetings.record_presence(
+        RecordPresence(meeting_id=meeting_id, party_id=families.hugo, presence=AttendanceStatus.PRESENT)
+    )
+    app.minutes.begin_minutes(meeting_id)
+    app.minute_book.print_minutes(meeting_id, file := io.BytesIO())
+    text = " ".join(extract_pdf_text(file.getvalue()).split())
+    assert "Hugo Chevalier" in text
+    assert text.count("responsable légal") == 1
+
+
+def test_nobody_is_said_to_convene_under_silent_statutes(app: Application, families: Families) -> None:
+    app.committees.name_officers(NameOfficers(officers=((MandateFunction.PRESIDENT, families.monique),)))
+    assert app.meetings.detail(plan_assembly(app)).convened_by == ""

@@ -216,7 +216,7 @@ def test_the_steps_of_a_sitting_follow_one_another(app: Application, clock: Fixe
     assert pause.to_at == at(15, 10)
 
 
-def test_closing_draws_the_attendance_and_nothing_changes_afterwards(app: Application, clock: FixedClock) -> None:
+def test_closing_draws_the_attendance_and_ends_the_live_actions(app: Application, clock: FixedClock) -> None:
     meeting, people = prepare_board(app)
     app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=people["Hugo"], holder_id=people["Léa"]))
     clock.instant = at(15, 0)
@@ -238,7 +238,7 @@ def test_closing_draws_the_attendance_and_nothing_changes_afterwards(app: Applic
         lambda: app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=people["Maud"])),
         lambda: app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=people["Léa"])),
         lambda: app.live_meeting.take_note(TakeNote(meeting_id=meeting, text="Trop tard")),
-        lambda: app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=people["Maud"], holder_id=people["Léa"])),
+        lambda: app.proxies.withdraw(app.proxies.detail(meeting).rows[0].id),
     ]
     for action in refused:
         with pytest.raises(MeetingEndedError):

@@ -190,3 +190,34 @@ def test_a_planned_meeting_gives_its_agenda_and_formal_minutes_are_remembered(cl
     assert (page.meeting_id, page.content.text) == (meeting_id, "## 1. Concert\n")
     club.short_minutes.choose_formal(meeting_id)
     assert not club.meetings.detail(club.meetings.save_meeting(planned)).has_short_minutes
+
+
+def write_with_one_proxy_too_many(app: Application) -> ShortMinutesPage:
+    for name, value in (("quorum", "2/3"), ("proxies_allowed", True), ("max_proxies", 1)):
+        rule = SetStatute(meeting_kind=MeetingKind.BUREAU, name=name, value=value, effective_on=date(2000, 1, 1))
+        app.association.set_statute(rule)
+    page = write(app)
+    holder, *others = page.content.people
+    givers = (replace(person, presence=AttendanceStatus.REPRESENTED, represented_by=holder.name) for person in others)
+    return edit(app, page, people=(holder, *givers))
+
+
+def test_a_void_proxy_counts_in_notes_only_once_overruled(club: Application) -> None:
+    page = write_with_one_proxy_too_many(club)
+    text = read_pdf(club, page)
+    assert "2 sur 3" in text
+    assert text.count("pouvoir à") == 1
+    assert club.meetings.quorum(page.meeting_id).counted == 2
+    club.proxies.overrule(club.proxies.detail(page.meeting_id).rows[1].id)
+    page = finish(club, page)
+    assert "3 sur 3" in read_pdf(club, page)
+    assert "malgré une irrégularité" in read_pdf(club, page)
+    edit(club, page, is_correction=True, people=page.content.people[:2])
+    club.short_minutes.discard(page.meeting_id)
+    restored = club.short_minutes.page(page.meeting_id)
+    assert (restored.content, restored.quorum) == (page.content, page.quorum)
+
+
+def test_a_draft_is_deleted_with_its_proxies(club: Application) -> None:
+    club.short_minutes.discard(write_with_one_proxy_too_many(club).meeting_id)
+    assert not club.meetings.meetings()

@@ -268,3 +268,14 @@ def test_a_vote_follows_a_later_correction_of_the_attendance(assembly: Assembly)
     assert not any("résolution" in text for text in assembly.list_required())
     app.meetings.record_presence(replace(absent, party_id=assembly.people[-2]))
     assert any("résolution" in text for text in assembly.list_required())
+
+
+def test_an_election_is_checked_again_after_a_correction_of_the_attendance(assembly: Assembly) -> None:
+    assembly.vote({}, unanimous=True)
+    assembly.elect(StatedCandidate(person=assembly.people[0]), for_count=10)
+    assert assembly.list_required() == []
+    assembly.app.meetings.record_presence(
+        RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.ABSENT, party_id=assembly.people[-1])
+    )
+    (gap,) = assembly.list_required()
+    assert "Élection du conseil" in gap

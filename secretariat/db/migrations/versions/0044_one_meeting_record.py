@@ -150,7 +150,7 @@ def _record_listed_proxies() -> None:
     for name in ("quorum_counts_list_only", "went_ahead"):
         op.add_column("meeting", sa.Column(name, sa.Boolean(), nullable=False, server_default=sa.false()))
     is_listed = (
-        "meeting.id NOT IN (SELECT meeting_id FROM minutes WHERE is_short) AND meeting.id NOT IN (SELECT meeting_id"
+        "meeting.id NOT IN (SELECT meeting_id"
         " FROM sitting WHERE opened_at IS NOT NULL AND meeting_id IN (SELECT meeting_id FROM movement))"
     )
     op.execute(

@@ -152,7 +152,7 @@ def _find_group(row: MeetingAttendanceRow, presence: AttendanceStatus) -> Attend
 
 
 def _format_attendee_detail(row: MeetingAttendanceRow) -> str:
-    parts = [row.title, row.organisation]
+    parts = [row.title, "" if row.has_guardian else row.organisation]
     if row.presence is AttendanceStatus.REPRESENTED:
         parts.append(_("by {name}", name=row.represented_by))
     return ", ".join(part for part in parts if part)

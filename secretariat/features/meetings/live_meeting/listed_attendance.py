@@ -7,11 +7,13 @@ from dataclasses import replace
 
 from sqlalchemy.orm import Session
 
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import is_same_name, name_key
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MovementRow
 from secretariat.features.meetings.live_meeting.rules import (
     ATTENDANCE_BY_MODE,
+    Elector,
     MovementKind,
     PresenceSnapshot,
     count_quorum,
@@ -43,13 +45,14 @@ def load_listed_snapshot(session: Session, meeting: Meeting, detail: LiveMeeting
     )
     listed = replace(
         detail,
+        electors=_list_electors(session, detail, rows),
         movements=arrivals,
         opened_at=at if is_over else None,
         closed_at=None,
         president_id=_find_chair_id(detail),
     )
     snapshot = listed.snapshot(at, is_over=is_over)
-    if not counts_list_only(session, meeting):
+    if not meeting.quorum_counts_list_only:
         return snapshot
     present = {_get_key(row): MODE_BY_ATTENDANCE[row.presence] for row in rows if row.presence in MODE_BY_ATTENDANCE}
     holders = match_listed_holders(rows)
@@ -62,9 +65,17 @@ def load_listed_snapshot(session: Session, meeting: Meeting, detail: LiveMeeting
     )
 
 
-def counts_list_only(session: Session, meeting: Meeting) -> bool:
-    """Return whether the list itself says who is represented, as in short minutes and in old finished ones."""
-    return meeting.quorum_counts_list_only or queries.is_short_minutes_started(session, meeting.id)
+def _list_electors(session: Session, detail: LiveMeetingDetail, rows: Sequence[Attendance]) -> tuple[Elector, ...]:
+    """Return the roll, with the members that short minutes list although they hold no mandate."""
+    known_ids = {elector.party_id for elector in detail.electors}
+    others = tuple(
+        copy_fields(Elector, row, number="", sort_key="", representative="", college=row.title, may_vote=True)
+        for row in rows
+        if row.votes and row.party_id is not None and row.party_id not in known_ids
+    )
+    if others and queries.is_short_minutes_started(session, detail.meeting.id):
+        return detail.electors + others
+    return detail.electors
 
 
 def match_listed_holders(rows: Sequence[Attendance]) -> dict[int, int]:

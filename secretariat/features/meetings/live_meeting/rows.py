@@ -187,3 +187,4 @@ class MeetingCheckInResult:
     mode: ParticipationMode
     at: datetime
     movement_id: int
+    has_children: bool = False  # They were checked in too.

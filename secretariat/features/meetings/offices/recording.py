@@ -26,6 +26,7 @@ from secretariat.features.committees.rules import (
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.offices.count_checks import check_against_attendance
 from secretariat.features.meetings.offices.mandate_sync import (
     check_seats_allowed,
     reapply_elections,
@@ -34,7 +35,6 @@ from secretariat.features.meetings.offices.mandate_sync import (
 )
 from secretariat.features.meetings.offices.queries import load_sitting_members
 from secretariat.features.meetings.offices.text import is_office_election_title
-from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Candidate, Election, ElectionRound, OnlineBox
 from secretariat.features.meetings.voting.queries import elections as election_queries
@@ -48,8 +48,6 @@ from secretariat.features.meetings.voting.rules.election_winners import (
 )
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, RoundState
 from secretariat.features.meetings.voting.rules.for_against_majority import (
-    MajorityBaseTotals,
-    MajorityRule,
     VoteTally,
     decide_by_majority,
 )
@@ -125,32 +123,7 @@ def _check_counts(unit: WriteUnit, meeting: Meeting, command: TypeUpElection) ->
         if ballots.ballot_count is not None and needed > ballots.ballot_count:
             raise InconsistentCountsError(N_("There are more votes than voters. Correct the figures."))
         count = max(count, needed, ballots.ballot_count or 0)
-    rule = MajorityRule()
-    bases = MajorityBaseTotals()
-    if count and not command.is_by_board:
-        rule = queries.build_majority_rule(queries.load_statutes_for_part(unit.session, meeting, AssemblyPart.ORDINARY))
-        moment = queries.load_attendance_at(
-            unit.session, meeting, AssemblyPart.ORDINARY, unit.now, meeting.held_on, from_list=True
-        )
-        voters = queries.load_electorate(unit.session, meeting, moment)
-        bases = queries.load_counting_rules(unit.session, meeting, rule, voters).bases
-        # The time of the vote is unknown, and some may have left since.
-        attendance = meeting_queries.load_attendance_records(unit.session, meeting.id)
-        left = (
-            row.votes
-            for row in attendance
-            if row.presence is AttendanceStatus.PRESENT and row.party_id not in voters.channels
-        )
-        present = voters.votes + sum(left)
-        if 0 < present < count:
-            raise InconsistentCountsError(
-                N_(
-                    "You entered {count} votes, but those present have only {present}. Correct the figures or the"
-                    " attendance."
-                ),
-                count=count,
-                present=present,
-            )
+    rule, bases = check_against_attendance(unit.session, meeting, 0 if command.is_by_board else count, unit.now)
     if command.for_count is not None and not decide_by_majority(tally, rule, bases, BallotChoice.FOR).is_adopted:
         raise ValidationError(
             {"for_count": UserError(N_("These figures elect nobody. Check the votes for and against."))}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
-from datetime import date
+from datetime import date, datetime
 
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
@@ -12,7 +12,6 @@ from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.live_meeting.listed_attendance import (
-    counts_list_only,
     load_listed_snapshot,
     match_listed_holders,
 )
@@ -26,17 +25,18 @@ from secretariat.features.meetings.proxies.queries import (
     load_proxy_records,
 )
 from secretariat.features.meetings.queries.quorum import load_counting_detail
-from secretariat.features.meetings.rules import AttendanceStatus, MinutesState
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
 from secretariat.features.meetings.service.base_and_state_checks import check_minutes_not_signed
 from secretariat.features.members.models import Party
 
 
 def add_proxy(unit: WriteUnit, meeting: Meeting, command: RecordProxy, today: date) -> Proxy:
-    """Store a proxy. Typing it after the day of the meeting does not make it late."""
-    received_at = command.received_at or unit.now
-    if command.received_at is None and meeting.held_on < today and is_listed(unit, meeting):
+    """Store a proxy. Typing it after the meeting does not make it late."""
+    received_at = command.received_at or find_closed_sitting_start(unit, meeting) or unit.now
+    is_over = meeting.state is MeetingState.CLOSED or (meeting.held_on < today and is_listed(unit, meeting))
+    if command.received_at is None and is_over:
         due_at = compute_proxy_deadline(meeting, queries.load_meeting_statutes(unit.session, meeting))
-        received_at = due_at or received_at
+        received_at = min(due_at or received_at, received_at)
     return unit.add(copy_fields(Proxy, command, received_at=received_at, instructions=dict(command.instructions)))
 
 
@@ -55,8 +55,8 @@ def delete_given_proxies(unit: WriteUnit, meeting: Meeting, giver_ids: Collectio
 
 def set_proxy_holder(unit: WriteUnit, meeting: Meeting, giver_ids: Sequence[int], holder_id: int, today: date) -> None:
     """Give the proxies of some parties to a holder, in place of any that they gave to somebody else."""
-    if not is_listed(unit, meeting) or counts_list_only(unit.session, meeting):
-        raise UserError(N_("Enter this proxy where the attendance was recorded: in the sitting or the meeting notes."))
+    if not is_listed(unit, meeting):
+        raise UserError(N_("This meeting was run live. Enter this proxy under “Proxies”."))
     proxies = [proxy for proxy in load_proxy_records(unit.session, meeting.id) if proxy.withdrawn_at is None]
     for giver_id in giver_ids:
         if {proxy.holder_id for proxy in proxies if proxy.giver_id == giver_id} != {holder_id}:
@@ -70,6 +70,14 @@ def is_listed(unit: WriteUnit, meeting: Meeting) -> bool:
     return sitting is None or sitting.opened_at is None or find_last_movement_time(unit.session, meeting.id) is None
 
 
+def find_closed_sitting_start(unit: WriteUnit, meeting: Meeting) -> datetime | None:
+    """Return when a meeting opened, if it was run live and is closed."""
+    if meeting.state is not MeetingState.CLOSED or is_listed(unit, meeting):
+        return None
+    sitting = load_live_meeting_record(unit.session, meeting.id)
+    return sitting.opened_at if sitting else None
+
+
 @contextmanager
 def changing_attendance(unit: WriteUnit, meeting: Meeting, today: date) -> Iterator[None]:
     """Allow a change of ticks or proxies, then list as represented exactly those whose proxy counts."""
@@ -78,7 +86,7 @@ def changing_attendance(unit: WriteUnit, meeting: Meeting, today: date) -> Itera
         _convert_listed_holders(unit, meeting, today)
     yield
     unit.session.flush()
-    if is_listed(unit, meeting) and not counts_list_only(unit.session, meeting):
+    if is_listed(unit, meeting):
         _mark_represented(unit, meeting, today)
         if meeting.minutes_state is MinutesState.DRAFT:
             from secretariat.features.meetings.minutes.service.vote_recalculation import refresh_typed_up_votes
@@ -108,10 +116,13 @@ def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:
             row.presence = AttendanceStatus.REPRESENTED
             row.represented_by = holders[party_id]
             unit.add(row)
-        elif row.presence is AttendanceStatus.REPRESENTED:
-            unit.delete(row)
-        else:
+        elif row.presence is not AttendanceStatus.REPRESENTED:
             row.represented_by = ""
+        elif queries.is_short_minutes_started(unit.session, meeting.id):  # Their rows are also the list of members.
+            row.presence = AttendanceStatus.ABSENT
+            row.represented_by = ""
+        else:
+            unit.delete(row)
 
 
 def _convert_listed_holders(unit: WriteUnit, meeting: Meeting, today: date) -> None:

@@ -68,7 +68,8 @@ def _add_proxies(
         return rows
     evaluated = load_opening_snapshot(session, meeting, detail).evaluated_proxies
     proxies = {proxy.giver_id: proxy for proxy in evaluated if proxy.standing not in MOOT_STATUSES}
-    names = {elector.party_id: elector.name for elector in detail.electors}
+    names = {row.party_id: row.name for row in rows}
+    names |= {elector.party_id: elector.name for elector in detail.electors}
 
     def add_proxy(row: MeetingAttendanceRow) -> MeetingAttendanceRow:
         proxy = proxies.get(row.party_id or 0)
@@ -96,6 +97,7 @@ def _build_roll_row(entry: RollEntry, attendance: Attendance | None, is_assembly
         attendance_id=attendance.id if attendance else None,
         name=name,
         organisation=detail,
+        has_guardian=note is not None,
         title="" if is_assembly else entry.college,
         presence=attendance.presence if attendance else None,
         represented_by=attendance.represented_by if attendance else "",

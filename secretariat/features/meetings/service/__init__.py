@@ -8,7 +8,6 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 from typing import Any
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 
@@ -328,9 +327,8 @@ def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: i
     year = command.held_on.year
     number = unit.take_number(f"meeting-{year}-{SERIES[command.kind]}")
     zone = association_queries.load_time_zone(unit.session)
-    # Who convened a past meeting is a fact, which no default may stand for.
-    has_convener = rules.specifies("convening_organ") or command.held_on >= unit.now.astimezone(ZoneInfo(zone)).date()
-    convener = load_convener_label(unit.session, rules, command.held_on) if has_convener else ""
+    # The minutes print who convened, so no default may stand for it.
+    convener = load_convener_label(unit.session, rules, command.held_on) if rules.specifies("convening_organ") else ""
     return unit.save(
         Meeting,
         None,

@@ -13,6 +13,7 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.committees.officer_changes import add_person_by_name
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.live_meeting.listed_attendance import MODE_BY_ATTENDANCE
@@ -108,7 +109,9 @@ class RollActions(MeetingsServiceBase):
             expected = {entry.party_id: entry for entry in self._load_roll(unit, meeting).entries}
             remaining_ids = dict.fromkeys(party_ids)
             if command.presence in MODE_BY_ATTENDANCE:
-                remaining_ids |= dict.fromkeys(_offer_children(unit, meeting, party_ids, expected.values()))
+                marked_ids = {row.party_id for row in queries.load_attendance_records(unit.session, meeting.id)}
+                unmarked = (entry for entry in expected.values() if entry.party_id not in marked_ids)
+                remaining_ids |= dict.fromkeys(offer_children(unit, party_ids, unmarked))
             with changing_attendance(unit, meeting, self._today(unit)):
                 for attendance in queries.load_attendance_records(unit.session, meeting.id):
                     if attendance.party_id in remaining_ids:
@@ -132,8 +135,15 @@ class RollActions(MeetingsServiceBase):
     def _record_proxies(
         self, unit: WriteUnit, meeting: Meeting, party_ids: Sequence[int], command: RecordPresence
     ) -> None:
-        if command.presence is AttendanceStatus.REPRESENTED and command.holder_id is not None:
-            set_proxy_holder(unit, meeting, party_ids, command.holder_id, self._today(unit))
+        if command.presence is not AttendanceStatus.REPRESENTED:
+            return
+        holder_id = command.holder_id
+        if holder_id is None:
+            assert command.holder_attendance_id is not None
+            guest = unit.load(Attendance, command.holder_attendance_id)
+            holder_id = guest.party_id or add_person_by_name(unit, guest.name).id
+            guest.party_id = holder_id
+        set_proxy_holder(unit, meeting, party_ids, holder_id, self._today(unit))
 
     def remove_presence(self, attendance_id: int) -> None:
         """Delete an attendance record."""
@@ -228,16 +238,13 @@ class RollActions(MeetingsServiceBase):
         )
 
 
-def _offer_children(
-    unit: WriteUnit, meeting: Meeting, parent_ids: Sequence[int], roll: Iterable[RollEntry]
-) -> list[int]:
+def offer_children(unit: WriteUnit, parent_ids: Sequence[int], unmarked: Iterable[RollEntry | RollLine]) -> list[int]:
     """Ask whether to tick the unmarked children for whom these parents vote, and return the ids to tick."""
-    children = {entry.party_id: entry.name for entry in roll if find_guardian_note(entry.reasons)}
+    children = {entry.party_id: entry.name for entry in unmarked if find_guardian_note(entry.reasons)}
     if not children:
         return []
-    marked_ids = {*parent_ids, *(row.party_id for row in queries.load_attendance_records(unit.session, meeting.id))}
     ward_ids = set(unit.session.scalars(select(Guardianship.minor_id).where(Guardianship.guardian_id.in_(parent_ids))))
-    offered = [party_id for party_id in children if party_id in ward_ids and party_id not in marked_ids]
+    offered = [party_id for party_id in children if party_id in ward_ids and party_id not in parent_ids]
     if not offered:
         return []
     question = ActionQuestion(

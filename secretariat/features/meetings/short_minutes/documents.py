@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 
 from secretariat.core.i18n import _, ngettext
@@ -13,8 +14,10 @@ from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.minute_book.rows import format_version_line
+from secretariat.features.meetings.minutes.rules.attendance_text import format_overruled_proxy
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.pdf.minutes import MinutesContent
+from secretariat.features.meetings.proxies.rules import WAIVABLE_DEFECTS
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.short_minutes.rows import ListedPerson, ShortMinutes, ShortMinutesPage
 from secretariat.features.meetings.text import format_meeting_time
@@ -35,7 +38,7 @@ def build_short_minutes_document(
     content, earlier = page.content, page.versions
     if page.is_finished:
         signed_on, earlier = earlier[-1].signed_on, earlier[:-1]
-    parts = [*_iter_attendance_lines(content), page.quorum, *_iter_followed_lines(content), content.text.strip()]
+    parts = [*_iter_attendance_lines(page), page.quorum, *_iter_followed_lines(content), content.text.strip()]
     if page.elections:
         parts += ["## " + _("Election of officers"), *map(escape_markdown_inline, page.elections)]
     state, signers = _("Draft for review"), []
@@ -92,13 +95,20 @@ def _format_person(person: ListedPerson) -> str:
     return f"{person.name} ({details})" if details else person.name
 
 
-def _iter_attendance_lines(content: ShortMinutes) -> Iterator[str]:
-    members = [person for person in content.people if not person.is_guest]
+def _iter_attendance_lines(page: ShortMinutesPage) -> Iterator[str]:
+    void_ids = {proxy.giver_id for _name, proxy in page.void_proxies}
+    listed = [
+        replace(person, presence=AttendanceStatus.ABSENT, represented_by="")
+        if person.represented_by and person.party_id in void_ids
+        else person
+        for person in page.content.people
+    ]
+    members = [person for person in listed if not person.is_guest]
     present = [person for person in members if person.is_present]
-    guests = [person for person in content.people if person.is_guest and person.is_present]
+    guests = [person for person in listed if person.is_guest and person.is_present]
 
     def select(presence: AttendanceStatus) -> list[ListedPerson]:
-        return [person for person in content.people if person.presence is presence]
+        return [person for person in listed if person.presence is presence]
 
     for label, people in (
         (_("People present:"), present or guests),
@@ -109,6 +119,9 @@ def _iter_attendance_lines(content: ShortMinutes) -> Iterator[str]:
     ):
         if people:
             yield f"**{label}** " + escape_markdown_inline(", ".join(map(_format_person, people)))
+    for name, proxy in page.proxies:
+        if proxy.waived is not None:
+            yield escape_markdown_inline(format_overruled_proxy(name, _(WAIVABLE_DEFECTS[proxy.waived])))
 
 
 def _iter_followed_lines(content: ShortMinutes) -> Iterator[str]:

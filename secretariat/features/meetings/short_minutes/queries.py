@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
@@ -25,7 +25,11 @@ from secretariat.features.meetings.minutes.rules.markdown_escaping import escape
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
 from secretariat.features.meetings.offices.queries import load_election_statements
 from secretariat.features.meetings.pdf.minutes import MinutesContent
+from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.proxies.queries import load_proxy_records
+from secretariat.features.meetings.proxies.rules import MOOT_STATUSES, VALID_PROXY_STATUSES, EvaluatedProxy
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
+from secretariat.features.meetings.queries.quorum import load_counting_detail, load_opening_snapshot
 from secretariat.features.meetings.rules import (
     AttendanceStatus,
     MeetingState,
@@ -103,6 +107,9 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
     people = [] if is_new else _load_attendance(session, meeting)
     if minutes is None or (all(person.is_guest for person in people) and not versions):
         people = _propose_people(session, people, seats, last)
+    proxies = {} if is_new else _load_proxies(session, meeting)
+    names = {person.party_id: person.name for person in people}
+    people = [_add_holder(session, person, proxies.get(person.party_id), names) for person in people]
     content = ShortMinutes(
         body=body,
         held_on=meeting.held_on,
@@ -123,8 +130,9 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
         bodies=tuple(bodies.items()),
         title=bodies[body],
         offices={seat.person_id: seat.function for seat in reversed(seats)},
-        quorum=_format_quorum(session, meeting, people),
-        allows_proxies=statutes.sets_proxies,
+        quorum=_format_quorum(session, meeting, people, proxies),
+        proxies=tuple((names[giver_id], proxy) for giver_id, proxy in proxies.items() if giver_id in names),
+        allows_proxies=statutes.sets_proxies or bool(proxies),
         is_started=minutes is not None,
         is_planned=bool(agenda) or meeting.convened_on is not None,
         is_finished=meeting.minutes_state is MinutesState.SEALED,
@@ -176,6 +184,25 @@ def _load_attendance(session: Session, meeting: Meeting) -> list[ListedPerson]:
         )
         for row in queries.load_attendance_records(session, meeting.id)
     ]
+
+
+def _load_proxies(session: Session, meeting: Meeting) -> dict[int | None, EvaluatedProxy]:
+    """Load by giver the proxies that are still relied on, valid or not."""
+    if not load_proxy_records(session, meeting.id):
+        return {}
+    opening = load_opening_snapshot(session, meeting, load_counting_detail(session, meeting, meeting.held_on))
+    return {proxy.giver_id: proxy for proxy in opening.evaluated_proxies if proxy.standing not in MOOT_STATUSES}
+
+
+def _add_holder(
+    session: Session, person: ListedPerson, proxy: EvaluatedProxy | None, names: Mapping[int | None, str]
+) -> ListedPerson:
+    """Show the holder that was chosen, even if the proxy is void."""
+    if proxy is None or proxy.holder_id is None:
+        return person
+    name = session.get_one(Proxy, proxy.proxy_id).holder_name or names.get(proxy.holder_id)
+    name = name or session.get_one(Party, proxy.holder_id).name
+    return replace(person, presence=AttendanceStatus.REPRESENTED, represented_by=name)
 
 
 def _propose_people(
@@ -239,19 +266,19 @@ def _load_followed_tasks(
     )
 
 
-def _format_quorum(session: Session, meeting: Meeting, people: Sequence[ListedPerson]) -> str:
+def _format_quorum(
+    session: Session, meeting: Meeting, people: Sequence[ListedPerson], proxies: Mapping[int | None, EvaluatedProxy]
+) -> str:
     members = [person for person in people if not person.is_guest]
     figures = compute_quorum_figures(build_roll_entries(members), queries.load_meeting_statutes(session, meeting))
     if figures.threshold is None or not members:
         return ""
     by_id = {person.party_id: person for person in members if person.party_id is not None}
     present = {party_id: ParticipationMode.ROOM for party_id, person in by_id.items() if person.is_present}
-    holder_ids = {by_id[party_id].name: party_id for party_id in present}
-    holders = {
-        party_id: holder_ids[person.represented_by]
-        for party_id, person in by_id.items()
-        if person.represented_by in holder_ids
-    }
+    holders = {proxy.giver_id: proxy.holder_id for proxy in proxies.values() if proxy.standing in VALID_PROXY_STATUSES}
+    if meeting.quorum_counts_list_only:
+        names = {by_id[party_id].name for party_id in present}
+        holders = {party_id: None for party_id, person in by_id.items() if person.represented_by in names}
     count = count_quorum(figures, dict.fromkeys(by_id, 1), present, holders)
     values = {"counted": count.counted, "base": count.base, "needed": count.threshold}
     if count.is_reached:

@@ -8,6 +8,7 @@ from datetime import date, time
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.minute_book.rows import SignedDocumentRow
+from secretariat.features.meetings.proxies.rules import VOID_STATUSES, EvaluatedProxy
 from secretariat.features.meetings.rules import AttendanceStatus
 
 
@@ -85,3 +86,8 @@ class ShortMinutesPage:
     elections: tuple[str, ...] = ()  # a sentence for each election
     lists_only_officers: bool = False  # The other members of the board were never entered.
     election_id: int | None = None  # of the first one
+    proxies: tuple[tuple[str, EvaluatedProxy], ...] = ()  # with the giver's name
+
+    @property
+    def void_proxies(self) -> list[tuple[str, EvaluatedProxy]]:
+        return [(name, proxy) for name, proxy in self.proxies if proxy.standing in VOID_STATUSES]

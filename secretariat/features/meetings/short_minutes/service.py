@@ -31,6 +31,13 @@ from secretariat.features.meetings.minute_book.versions import add_version
 from secretariat.features.meetings.minutes.service.save_text_and_annexes import get_or_create_minutes
 from secretariat.features.meetings.models import Attendance, Meeting, RollLine
 from secretariat.features.meetings.offices.recording import delete_election
+from secretariat.features.meetings.proxies.mutations import (
+    changing_attendance,
+    delete_given_proxies,
+    delete_proxy,
+    set_proxy_holder,
+)
+from secretariat.features.meetings.proxies.queries import load_proxy_records
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.features.meetings.rules import (
     SERIES,
@@ -153,7 +160,7 @@ class ShortMinutesService(MinutesOutputActions):
             if page.versions:
                 unit.label(N_("Correction of “{title}” discarded"), title=meeting.title)
                 unit.is_undoable = False
-                _store_content(unit, meeting, page.content, _load_last_version(unit, meeting, page.content.body))
+                _restore_last_version(unit, meeting, page.content)
                 meeting.minutes_state = MinutesState.SEALED
                 return
             unit.label(N_("Notes of “{title}” deleted"), title=meeting.title)
@@ -167,6 +174,8 @@ class ShortMinutesService(MinutesOutputActions):
                 meeting.state = MeetingState.CONVENED if meeting.convened_on else MeetingState.DRAFT
             else:
                 unlink_tasks(unit, meeting_id)
+                for proxy in load_proxy_records(unit.session, meeting_id):
+                    delete_proxy(unit, proxy)
                 unit.delete(meeting)
 
     def choose_formal(self, meeting_id: int, *, is_formal: bool = True) -> None:
@@ -269,7 +278,9 @@ def _store_content(unit: WriteUnit, meeting: Meeting, old: ShortMinutes, new: Sh
     meeting.state, meeting.minutes_state = MeetingState.CLOSED, MinutesState.DRAFT
     minutes = get_or_create_minutes(unit, meeting)
     minutes.is_short, minutes.body, minutes.saved_at = True, new.text, unit.now
-    _store_attendance(unit, meeting, new.people)
+    with changing_attendance(unit, meeting, meeting.held_on):
+        _store_attendance(unit, meeting, new.people)
+        _store_proxies(unit, meeting, old.people, new.people)
     sync_linked_rows(unit, meeting, minutes, old, new)
     unit.session.flush()
 
@@ -289,6 +300,31 @@ def _store_attendance(unit: WriteUnit, meeting: Meeting, people: tuple[ListedPer
         unit.add(row)
     for row in rows[len(people) :]:
         unit.delete(row)
+
+
+def _store_proxies(
+    unit: WriteUnit, meeting: Meeting, old: tuple[ListedPerson, ...], new: tuple[ListedPerson, ...]
+) -> None:
+    """Record the changes of holder as proxies."""
+    if not new:  # A planned meeting keeps its proxies when its draft is deleted.
+        return
+    before = {person.party_id: person.represented_by for person in old if person.represented_by}
+    after = {person.party_id: person.represented_by for person in new if person.represented_by}
+    if dropped_ids := before.keys() - after.keys():
+        delete_given_proxies(unit, meeting, dropped_ids)
+    for giver_id, name in after.items():
+        holder_id = next((other.party_id for other in new if other.name == name and other.party_id != giver_id), None)
+        if giver_id is not None and holder_id is not None and name != before.get(giver_id):
+            set_proxy_holder(unit, meeting, [giver_id], holder_id, meeting.held_on)
+
+
+def _restore_last_version(unit: WriteUnit, meeting: Meeting, content: ShortMinutes) -> None:
+    """Store the finished content again. Its list stands even where the rules would now judge a proxy otherwise."""
+    last = _load_last_version(unit, meeting, content.body)
+    _store_content(unit, meeting, content, last)
+    rows = meeting_queries.load_attendance_records(unit.session, meeting.id)
+    meeting.quorum_counts_list_only = [row.presence for row in rows] != [person.presence for person in last.people]
+    _store_attendance(unit, meeting, last.people)
 
 
 def _replace_roll(unit: WriteUnit, meeting: Meeting, content: ShortMinutes, today: date) -> None:

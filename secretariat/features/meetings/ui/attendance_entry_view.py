@@ -22,11 +22,12 @@ from secretariat.features.committees.ui.shared.officers_dialog import ask_office
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
-from secretariat.features.meetings.proxies.rules import VOID_STATUSES, WAIVABLE_DEFECTS
+from secretariat.features.meetings.proxies.rules import VOID_STATUSES
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
 from secretariat.features.meetings.rules import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
 from secretariat.features.meetings.text import format_quorum_count
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
+from secretariat.features.meetings.ui.void_proxy_strip import VoidProxyStrip
 from secretariat.ui.accidental_shortcut_guard import TypedNameDetector, make_undo_checkpoint
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler, set_accepts_scans
@@ -138,15 +139,12 @@ def _build_columns() -> tuple[TableColumn, ...]:
     )
 
 
-def _label_holders(rows: Sequence[MeetingAttendanceRow]) -> dict[str, int]:
-    """Return the ids of the possible holders by name, with the member number of namesakes."""
-    counts = Counter(attendee.name for attendee in rows if attendee.party_id is not None)
+def _label_holders(rows: Sequence[MeetingAttendanceRow]) -> dict[str, MeetingAttendanceRow]:
+    """Return the possible holders by name, with the member number of namesakes."""
+    counts = Counter(attendee.name for attendee in rows)
     return {
-        attendee.name
-        if counts[attendee.name] == 1
-        else f"{attendee.name} ({attendee.number or rank})": attendee.party_id
+        attendee.name if counts[attendee.name] == 1 else f"{attendee.name} ({attendee.number or rank})": attendee
         for rank, attendee in enumerate(rows, start=1)
-        if attendee.party_id is not None
     }
 
 
@@ -163,9 +161,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
         super().__init__(_("Attendance"), self.next_button, parent=parent)
         self.next_button.clicked.connect(self._settle_quorum)
         self._detail: MeetingDetail | None = None
-        self._void_proxy_id = 0
         self._may_admit = False
-        self._holder_ids: dict[str, int] = {}
+        self._holders: dict[str, MeetingAttendanceRow] = {}
         self._live = LiveQuery(self, context)
         self.search = SearchField(_("Type a name, then press Enter…"), widths=(120, 248))
         set_accepts_scans(self.search)
@@ -213,9 +210,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._committee: tuple[CommitteeKind, int] | None = None
         self.members_question = ResultStrip("info", "")
         self.members_question.add_action(button(_("Enter their names"), "primary", compact=True, on=self._ask_members))
-        self.proxy_strip = ResultStrip("warn", "")
-        self.overrule_button = button(_("Count anyway"), compact=True, on=self._overrule)
-        self.proxy_strip.add_action(self.overrule_button)
+        self.proxy_strip = VoidProxyStrip(context)
         self.adjourned_strip = ResultStrip("info", "")
         self.second_button = button(_("Call a second meeting…"), compact=True, on=self._call_second_meeting)
         self.adjourned_strip.add_action(self.second_button)
@@ -293,28 +288,13 @@ class AttendanceView(MeetingSubview, ScanHandler):
         if giver is None:
             self.proxy_strip.set_result("warn", "")
             return
-        self._void_proxy_id = giver.proxy.proxy_id
-        self.overrule_button.setVisible(giver.proxy.standing in WAIVABLE_DEFECTS)
-        self.proxy_strip.set_result(
-            "warn",
-            _(
-                "Proxy of {name}: {standing}.",
-                name=giver.name,
-                standing=_(WAIVABLE_DEFECTS.get(giver.proxy.standing, giver.proxy.standing.label)),
-            ),
-            _("Holder: {name}.", name=giver.represented_by) if giver.represented_by else "",
-        )
+        self.proxy_strip.show_proxy(giver.name, giver.proxy, giver.represented_by)
 
-    @needs(Permission.SECRETARIAT)
-    def _overrule(self) -> None:
-        proxy_id = self._void_proxy_id
-        act(self._context, lambda _p: self._app.proxies.overrule(proxy_id), owner=self)
-
-    def _find_holder_id(self) -> int | None:
-        """Return the only member whom the holder field names, or None."""
+    def _find_holder(self) -> MeetingAttendanceRow | None:
+        """Return the only person whom the holder field names, or None."""
         typed = self.holder.text()
-        matches = [id_ for name, id_ in self._holder_ids.items() if is_same_name(typed, name)]
-        matches = matches or [id_ for name, id_ in self._holder_ids.items() if is_name_prefix(typed, name)]
+        matches = [holder for name, holder in self._holders.items() if is_same_name(typed, name)]
+        matches = matches or [holder for name, holder in self._holders.items() if is_name_prefix(typed, name)]
         return matches[0] if len(matches) == 1 else None
 
     @needs(Permission.SECRETARIAT)
@@ -322,11 +302,11 @@ class AttendanceView(MeetingSubview, ScanHandler):
         """Record the given presence for the selected rows, then move to the next row."""
         chosen = self.table.selected_rows() or ((self.table.current_row(),) if self.table.current_row() else ())
         rows = [line.row for line in chosen]
-        holder_id = self._find_holder_id() if presence is AttendanceStatus.REPRESENTED else None
+        holder = self._find_holder() if presence is AttendanceStatus.REPRESENTED else None
         if not rows:
             self._context.notify(_("Select at least one row first."), kind="refused")
             return
-        if presence is AttendanceStatus.REPRESENTED and holder_id is None:
+        if presence is AttendanceStatus.REPRESENTED and holder is None:
             self._context.notify(_("Type the name of the proxy holder, and choose it from the list."), kind="refused")
             self.holder.setFocus()
             return
@@ -337,7 +317,11 @@ class AttendanceView(MeetingSubview, ScanHandler):
         def work(_progress: object) -> None:
             if expected:
                 command = RecordPresence(
-                    meeting_id=meeting_id, presence=presence, party_id=expected[0], holder_id=holder_id
+                    meeting_id=meeting_id,
+                    presence=presence,
+                    party_id=expected[0],
+                    holder_id=holder.party_id if holder else None,
+                    holder_attendance_id=holder.attendance_id if holder else None,
                 )
                 service.record_presences(expected, command)
             for guest in guests:
@@ -468,9 +452,10 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.model.replace(lines)
         self._show_voteless(lines)
         self._show_void_proxy()
-        if (holder_ids := _label_holders(rows)) != self._holder_ids:
-            self._holder_ids = holder_ids
-            self.holder.setCompleter(make_completer(list(holder_ids), self.holder, _("Proposals")))
+        holders = _label_holders(rows)
+        if holders.keys() != self._holders.keys():
+            self.holder.setCompleter(make_completer(list(holders), self.holder, _("Proposals")))
+        self._holders = holders
         votes = sum(line.row.votes for line in lines if _is_attending(line))
         votes_text = ngettext("{count} vote", "{count} votes", votes)
         self.header.subtitle.setText(f"{detail.title} · {votes_text}")
@@ -495,7 +480,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
     @needs(Permission.SECRETARIAT)
     def _tick_sole_match(self) -> None:
         """Tick the only person that the search matches, and get ready for the next name."""
-        lines = self.model.shown_rows()
+        lines: Sequence[_AttendanceTableRow] = self.model.shown_rows()
         # A parent's name also finds the children, whose lines mention it.
         named = [line for line in lines if is_name_prefix(self.search.text(), line.row.name)]
         if len(named) == 1 and all(line is named[0] or named[0].row.name in line.row.organisation for line in lines):

@@ -10,14 +10,18 @@ from PySide6.QtCore import QMimeData
 from PySide6.QtWidgets import QAbstractButton, QApplication, QWidget
 
 from secretariat import bootstrap
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import NameOfficers
+from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.mail.ui.shared import composer_page
-from secretariat.features.meetings.routes import NewShortMinutesRoute
+from secretariat.features.meetings.routes import MeetingRoute, MeetingStep, NewShortMinutesRoute
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.short_minutes.view import ShortMinutesView
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
@@ -197,3 +201,21 @@ def test_a_colleagues_change_keeps_the_typed_notes_until_the_user_chooses(
         settle(club)
         assert service.page(view.meeting_id).content.text.strip() == view.text.toPlainText().strip() == stays
         assert view.conflict_strip.isHidden()
+
+
+def test_a_proxy_to_an_absent_member_is_flagged_until_it_is_overruled(club: MainWindow) -> None:
+    app = club.context.opened
+    set_rule(app, "proxies_allowed", True, MeetingKind.BUREAU)
+    app.committees.name_officers(NameOfficers(officers=tuple((MandateFunction.MEMBER, name) for name in NAMES[:3])))
+    page = app.short_minutes.propose()
+    present, holder, giver = page.content.people
+    holder = replace(holder, presence=AttendanceStatus.ABSENT)
+    giver = replace(giver, presence=AttendanceStatus.REPRESENTED, represented_by=holder.name)
+    page = app.short_minutes.save(None, page.content, replace(page.content, people=(present, holder, giver)))
+    club.context.go_to(MeetingRoute(page.meeting_id, MeetingStep.MINUTES))
+    settle(club)
+    strip = get_view(club).proxy_strip
+    assert strip.isVisible()
+    strip.overrule_button.click()
+    settle(club)
+    assert not strip.isVisible()

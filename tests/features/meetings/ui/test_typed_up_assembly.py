@@ -242,7 +242,7 @@ def test_a_void_proxy_is_flagged_and_an_adjournment_offers_the_second_convocatio
     assert view.proxy_strip.isVisible()
     view.next_button.click()
     settle(club)
-    view.overrule_button.click()
+    view.proxy_strip.overrule_button.click()
     settle(club)
     assert "2 sur 37" in view.quorum_label.text()
     assert view.second_button.isVisible()

@@ -33,10 +33,10 @@ from secretariat.features.meetings.proxies.rules import ProxyStatus
 from secretariat.features.meetings.queries.electoral_roll import load_missing_roll_entries
 from secretariat.features.meetings.rules import RollChange, find_guardian_note
 from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable
-from secretariat.features.meetings.service.roll_and_attendance import save_roll_lines
+from secretariat.features.meetings.service.roll_and_attendance import offer_children, save_roll_lines
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
 from secretariat.features.members import queries as member_queries
-from secretariat.features.members.models import Party
+from secretariat.features.members.models import Guardianship, Party
 
 
 class AlreadyPresentError(UserError):
@@ -69,8 +69,12 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             check_meeting_editable(meeting)
             self._ensure_live_meeting(unit, meeting)
             result = self._record_arrival(unit, meeting, command)
+            awaited = _load_awaited_children(unit, meeting, command.party_id)
+            child_ids = offer_children(unit, [command.party_id], awaited)
+            for child_id in child_ids:
+                self._record_arrival(unit, meeting, replace(command, party_id=child_id, person=result.name, card=""))
             unit.label(N_("Arrival of {name} recorded"), name=result.name)
-            return result
+            return replace(result, has_children=bool(child_ids))
 
     def check_in_all(self, meeting_id: int, commands: Sequence[MeetingCheckIn]) -> tuple[MeetingCheckInResult, ...]:
         """Record several arrivals, e.g. from a signed attendance sheet, in one transaction."""
@@ -286,6 +290,17 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
                 name=name,
                 reason=_(status.label),
             )
+
+
+def _load_awaited_children(unit: WriteUnit, meeting: Meeting, parent_id: int) -> Sequence[RollLine]:
+    came = select(AttendeeMovement.party_id).where(AttendeeMovement.meeting_id == meeting.id)
+    query = (
+        select(RollLine)
+        .join(Roll, Roll.id == RollLine.roll_id)
+        .join(Guardianship, Guardianship.minor_id == RollLine.party_id)
+        .where(Roll.meeting_id == meeting.id, Guardianship.guardian_id == parent_id, RollLine.party_id.not_in(came))
+    )
+    return unit.session.scalars(query.order_by(RollLine.id)).all()
 
 
 def _load_roll_line(unit: WriteUnit, meeting: Meeting, party_id: int) -> RollLine:

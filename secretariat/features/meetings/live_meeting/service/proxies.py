@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from datetime import datetime
 
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.features.meetings.live_meeting.listed_attendance import counts_list_only, load_listed_snapshot
+from secretariat.features.meetings.live_meeting.listed_attendance import load_listed_snapshot
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.live_meeting.service.service_base import LiveMeetingServiceBase, lock_meeting
@@ -18,7 +19,13 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies import queries as proxy_queries
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
-from secretariat.features.meetings.proxies.mutations import add_proxy, changing_attendance, delete_proxy, is_listed
+from secretariat.features.meetings.proxies.mutations import (
+    add_proxy,
+    changing_attendance,
+    delete_proxy,
+    find_closed_sitting_start,
+    is_listed,
+)
 from secretariat.features.meetings.proxies.rows import ProxiesDetail, ProxyRow
 from secretariat.features.meetings.proxies.rules import (
     ASSIGNABLE_STATUSES,
@@ -57,12 +64,11 @@ class ProxiesService(LiveMeetingServiceBase):
         assert command.giver_id is not None
         with self._store.write("") as unit:
             meeting = unit.get(Meeting, command.meeting_id)
-            _check_proxies_editable(unit, meeting)
             giver = unit.get(Party, command.giver_id).name
             unit.label(N_("Proxy of {name} recorded"), name=giver)
             if meeting.state is MeetingState.OPEN:
                 self._check_after_last_vote(unit, meeting, command.received_at or unit.now)
-            with changing_attendance(unit, meeting, self._today(unit)):
+            with self._changing_proxies(unit, meeting):
                 proxy = add_proxy(unit, meeting, command, self._today(unit))
             row = next(
                 row for row in self._load_proxies_detail(unit, meeting, proxy.received_at).rows if row.id == proxy.id
@@ -153,12 +159,13 @@ class ProxiesService(LiveMeetingServiceBase):
         with self._store.write("") as unit:
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = lock_meeting(unit, proxy.meeting_id)
-            _check_proxies_editable(unit, meeting)
             name = unit.get(Party, proxy.giver_id).name
             unit.label(N_("Proxy of {name} counted anyway"), name=name)
-            with changing_attendance(unit, meeting, self._today(unit)):
-                proxy.overruled_at = proxy.overruled_at or unit.now
-            rows = self._load_proxies_detail(unit, meeting).rows
+            opened_at = find_closed_sitting_start(unit, meeting)
+            since = unit.now if opened_at is None else max(opened_at, proxy.received_at)
+            with self._changing_proxies(unit, meeting):
+                proxy.overruled_at = proxy.overruled_at or since
+            rows = self._load_proxies_detail(unit, meeting, since).rows
             if not any(row.id == proxy_id and row.waived and row.standing in VALID_PROXY_STATUSES for row in rows):
                 raise InvalidProxyError(N_("The proxy of {name} cannot be counted anyway."), name=name)
 
@@ -167,7 +174,6 @@ class ProxiesService(LiveMeetingServiceBase):
         with self._store.write("") as unit:
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = unit.get(Meeting, proxy.meeting_id)
-            _check_proxies_editable(unit, meeting)
             name = unit.get(Party, proxy.giver_id).name
             unit.label(N_("Proxy of {name} removed"), name=name)
             decided_at = load_voting_progress(unit.session, meeting.id).decided_at
@@ -176,8 +182,27 @@ class ProxiesService(LiveMeetingServiceBase):
                     N_("The proxy of {name} cannot be deleted because a vote was held since. Withdraw it instead."),
                     name=name,
                 )
-            with changing_attendance(unit, meeting, self._today(unit)):
+            with self._changing_proxies(unit, meeting):
                 delete_proxy(unit, proxy)
+
+    @contextmanager
+    def _changing_proxies(self, unit: WriteUnit, meeting: Meeting) -> Iterator[None]:
+        """Allow a change until the minutes are finished. The votes of a closed sitting are counted again."""
+        if (opened_at := find_closed_sitting_start(unit, meeting)) is None:
+            _check_proxies_editable(unit, meeting)
+            with changing_attendance(unit, meeting, self._today(unit)):
+                yield
+            return
+        # The minutes' service imports this package.
+        from secretariat.features.meetings.minutes.service.attendance_and_timeline_corrections import (
+            propagate_correction,
+        )
+
+        check_minutes_not_signed(lock_meeting(unit, meeting.id))
+        before = self._load_live_detail(unit, meeting)
+        yield
+        unit.session.flush()
+        propagate_correction(unit, meeting, before, opened_at)
 
     def _load_proxies_detail(self, unit: ReadUnit, meeting: Meeting, at: datetime | None = None) -> ProxiesDetail:
         detail = self._load_live_detail(unit, meeting)
@@ -236,7 +261,7 @@ def _check_proxies_editable(unit: WriteUnit, meeting: Meeting) -> None:
 def _load_snapshot(
     unit: ReadUnit, meeting: Meeting, detail: LiveMeetingDetail, at: datetime | None
 ) -> PresenceSnapshot:
-    if detail.movements or not detail.premarked or counts_list_only(unit.session, meeting):
+    if detail.movements or not detail.premarked or meeting.quorum_counts_list_only:
         return detail.snapshot(at)
     return load_listed_snapshot(unit.session, meeting, detail)
 

@@ -222,8 +222,8 @@ def _iter_advance_attendees(facts: MeetingFacts) -> Iterator[Attendee]:
     """Yield every voter whose votes were imported, with the proxy holder if there is one."""
     holders = {giver: proxies.holder for proxies in facts.attendance.imported_proxies for giver in proxies.givers}
     for voter in facts.attendance.imported_voters:
-        detail = _("by {name}", name=holders[voter].text) if voter in holders else ""
-        yield Attendee(name=voter.text, mode=AttendeeGroup.ADVANCE, detail=detail)
+        detail = _("by {name}", name=holders[voter].member_text) if voter in holders else ""
+        yield Attendee(name=voter.member_text, mode=AttendeeGroup.ADVANCE, detail=detail)
 
 
 def build_minutes_signatories(facts: MeetingFacts) -> tuple[DocumentSignatory, ...]:

@@ -66,7 +66,8 @@ def build_attendance_sheet(
 def _build_signing_rows(
     draft: MinutesDraft, detail: LiveMeetingDetail, timeline: AttendanceTimeline
 ) -> tuple[AttendanceSheetRow, ...]:
-    names = {elector.party_id: elector.name for elector in detail.electors}
+    names = {row.party_id: row.name for row in draft.attendance if row.party_id}  # A guest may hold a proxy.
+    names |= {elector.party_id: elector.name for elector in detail.electors}
     votes = {elector.party_id: elector.votes for elector in detail.electors if elector.may_vote}
     titles = {row.party_id: row.title for row in draft.attendance}
     givers_by_holder: dict[int, list[int]] = {}

@@ -193,6 +193,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         attendance=_add_imported_voters(attendance, names, load_imported_voters(session, meeting.id)),
         online=describe_vote_imports(session, meeting, detail.closed_at),
         quorum=quorum,
+        second_needs_no_quorum=detail.statutes.second_without_quorum,
         is_quorum_unknown=detail.figures.threshold is None and not _is_no_quorum_confirmed(session, meeting),
         has_failed=has_failed,
         is_held=meeting.state is MeetingState.CLOSED,

@@ -119,9 +119,9 @@ class ParticipantNames:
             office = "" if self._is_assembly else self._offices.get(name_key(elector.name if elector else name), "")
             return replace(person_name, office=office)
         person = self._persons.get(party_id) or (elector.representative if elector else "")
-        return build_formatted_name(
-            person, self._civilities.get(name_key(person), ""), organisation=elector.name if elector else name
-        )
+        organisation = elector.name if elector else name
+        formatted = build_formatted_name(person, self._civilities.get(name_key(person), ""), organisation)
+        return replace(formatted, organisation=organisation)
 
     def get_attendee(self, party_id: int) -> tuple[str, str]:
         """Return (person's name, organisation's name or empty) for a party on the roll."""

@@ -383,14 +383,7 @@ def build_attendance_blocks(facts: MeetingFacts) -> list[str]:
             for proxies in attendance.pouvoirs
         ]
         blocks.append(f"{join_clauses(held)}.")
-    blocks += [
-        _(
-            "The proxy {of_name} is counted despite an irregularity ({defect}).",
-            of_name=prefix_with_of(giver.text),
-            defect=defect,
-        )
-        for giver, defect in attendance.overruled_proxies
-    ]
+    blocks += [format_overruled_proxy(giver.text, defect) for giver, defect in attendance.overruled_proxies]
     blocks += [_format_roll_change(change, _("Before the opening")) for change in attendance.roll_changes]
     if facts.quorum is not None:
         blocks.append(format_opening_quorum(facts.quorum, facts))
@@ -400,6 +393,14 @@ def build_attendance_blocks(facts: MeetingFacts) -> list[str]:
         *_describe_advance_voters_present(attendance),
         *_describe_imported_proxies(attendance),
     ]
+
+
+def format_overruled_proxy(giver: str, defect: str) -> str:
+    return _(
+        "The proxy {of_name} is counted despite an irregularity ({defect}).",
+        of_name=prefix_with_of(giver),
+        defect=defect,
+    )
 
 
 def _describe_advance_voters_present(attendance: AttendanceFact) -> list[str]:
@@ -422,8 +423,8 @@ def _describe_imported_proxies(attendance: AttendanceFact) -> list[str]:
             "{holder} voted with the proxy {of_names}",
             "{holder} voted with the proxies {of_names}",
             len(proxies.givers),
-            holder=proxies.holder.text,
-            of_names=format_list([prefix_with_of(giver.text) for giver in proxies.givers]),
+            holder=proxies.holder.member_text,
+            of_names=format_list([prefix_with_of(giver.member_text) for giver in proxies.givers]),
         )
         for proxies in attendance.imported_proxies
     ]
@@ -528,7 +529,7 @@ def _format_video_decision(quorum: QuorumFact) -> str:
 
 def _format_no_quorum_rule(facts: MeetingFacts) -> str:
     body = format_deciding_committee(facts.kind, facts.body)
-    if facts.rank == 2 and facts.kind in ASSEMBLIES:
+    if facts.rank == 2 and facts.kind in ASSEMBLIES and facts.second_needs_no_quorum:
         return _("On second convocation, {body} can validly deliberate however many members attend.", body=body)
     return "" if facts.is_quorum_unknown else _("The statutes set no quorum.")
 

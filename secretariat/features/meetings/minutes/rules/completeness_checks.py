@@ -400,7 +400,9 @@ def _iter_election_checks(
     if fact.is_missing:
         yield _build_missing_result_check(fact.title, True, item, key)
         return
-    if fact.is_typed_up and any(map(_has_loser_ahead, fact.rounds)):
+    if fact.count_problem:
+        yield replace(_build_missing_result_check(fact.title, True, item, key), hint=fact.count_problem)
+    elif fact.is_typed_up and any(map(_has_loser_ahead, fact.rounds)):
         check = _build_missing_result_check(fact.title, True, item, key)
         yield replace(check, is_required=False, hint=_("Someone is elected with fewer votes than another candidate."))
     if not fact.rounds and not fact.is_typed_up:

@@ -264,6 +264,7 @@ class ElectionFact:
     ends_at_next_assembly: bool = False
     statement: str = ""  # Who elects whom, for an election entered as a result.
     remarks: str = ""
+    count_problem: str = ""  # Why the typed figures do not fit the attendance, which was corrected since.
     former_key: str = ""  # Minutes begun in version 1.0 refer to an election of officers by this key.
 
     @property
@@ -377,6 +378,7 @@ class MeetingFacts:
     attendance: AttendanceFact = AttendanceFact()
     quorum: QuorumFact | None = None
     # None was applied, and the user did not confirm that none is required.
+    second_needs_no_quorum: bool = False
     is_quorum_unknown: bool = False
     notice_warning: str = ""  # for the checks; it is not printed
     has_failed: bool = False

@@ -266,7 +266,7 @@ def _iter_item_entries(item: ItemFact, context: VoteContext) -> Iterator[Minutes
     yield from map(_build_note_entry, item.notes)
     for resolution in item.resolutions:
         yield from map(_build_movement_entry, resolution.movements)
-        yield _build_vote_entry(replace(resolution, movements=()), context)
+        yield _build_vote_entry(replace(resolution, movements=()), replace(context, is_item_late=item.is_late))
     for election in item.elections:
         if election.rounds:
             first, *later = election.rounds

@@ -61,6 +61,7 @@ class VoteContext:
     way: str = ""
     rule: str = ""
     is_only_resolution: bool = False
+    is_item_late: bool = False
 
 
 def build_election_blocks(fact: ElectionFact, heading: str = "") -> list[str]:
@@ -355,7 +356,9 @@ def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = 
     if fact.election is not None and (len(fact.election.candidates) > 1 or not fact.election.elected):
         blocks.append(format_candidates_sentence(fact.election))
     remarks = []
-    if fact.is_late:
+    if fact.is_late and context.is_item_late:
+        remarks.append(_append_explanation(fact.late_reason, "").strip())
+    elif fact.is_late:
         added = _("This resolution was added to the agenda after the convocations had been sent.")
         remarks.append(_append_explanation(fact.late_reason, added))
     elif fact.late_reason:

@@ -97,7 +97,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             movement.kind, movement.mode, movement.at = command.kind, command.mode, command.at
             unit.add(movement)
             _check_movement_order(unit, meeting, elector.party_id, elector.name)
-            self._propagate_correction(unit, meeting, before, since)
+            propagate_correction(unit, meeting, before, since)
             self._touch_minutes(unit, meeting, build_entry_key(MinutesEntryKind.MOVEMENT, movement.id), command.spot)
             return movement.id
 
@@ -111,7 +111,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                 N_("Arrival or departure of {name} removed"),
                 name=self._delete_movement(unit, meeting, movement, before),
             )
-            self._propagate_correction(unit, meeting, before, movement.at)
+            propagate_correction(unit, meeting, before, movement.at)
             self._touch_minutes(unit, meeting)
 
     def correct_pause(self, command: CorrectPause) -> int:
@@ -240,7 +240,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                 time=format_meeting_local_time(outside[0], meeting),
             )
         live_meeting.opened_at, live_meeting.closed_at = opened_at, closed_at
-        self._propagate_correction(unit, meeting, before, opened_at)
+        propagate_correction(unit, meeting, before, opened_at)
 
     def _lock_closed_meeting(self, unit: WriteUnit, meeting_id: int) -> tuple[Meeting, LiveMeeting]:
         meeting, live_meeting = (
@@ -270,19 +270,18 @@ class ProceedingsCorrectionActions(MinutesTextActions):
         _check_movement_order(unit, meeting, movement.party_id, name)
         return name
 
-    def _propagate_correction(
-        self, unit: WriteUnit, meeting: Meeting, before: LiveMeetingDetail, since: datetime
-    ) -> None:
-        """Update the votes and the attendance list after a correction."""
-        recompute_votes_since(unit, meeting, since)
-        after = self._load_live_detail(unit, meeting)
-        assert after.opened_at is not None
-        assert after.closed_at is not None
-        removed_ids = queries.collect_attendees(before) - queries.collect_attendees(after)
-        for row in meeting_queries.load_attendance_records(unit.session, meeting.id):
-            if row.party_id in removed_ids and row.presence is not AttendanceStatus.EXCUSED:
-                unit.delete(row)
-        save_final_attendance(unit, meeting, after, opened_at=after.opened_at, closed_at=after.closed_at)
+
+def propagate_correction(unit: WriteUnit, meeting: Meeting, before: LiveMeetingDetail, since: datetime) -> None:
+    """Update the votes and the attendance list after a correction."""
+    recompute_votes_since(unit, meeting, since)
+    after = queries.load_live_meeting_detail(unit.session, meeting, now=unit.now, today=before.meeting.today)
+    assert after.opened_at is not None
+    assert after.closed_at is not None
+    removed_ids = queries.collect_attendees(before) - queries.collect_attendees(after)
+    for row in meeting_queries.load_attendance_records(unit.session, meeting.id):
+        if row.party_id in removed_ids and row.presence is not AttendanceStatus.EXCUSED:
+            unit.delete(row)
+    save_final_attendance(unit, meeting, after, opened_at=after.opened_at, closed_at=after.closed_at)
 
 
 def _load_movements(unit: WriteUnit, meeting_id: int, party_id: int) -> list[AttendeeMovement]:

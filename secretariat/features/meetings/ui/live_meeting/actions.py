@@ -293,6 +293,8 @@ class LiveMeetingActions(LiveVoteActions):
                 before = live.snapshot
                 live.apply_check_in(result)
                 page.on_checked_in()
+                if result.has_children:
+                    page.load()
                 givers = len(live.snapshot.givers_of(result.party_id))
                 detail = _(
                     "{time}, {votes}",

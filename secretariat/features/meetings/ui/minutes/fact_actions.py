@@ -305,6 +305,7 @@ class MinutesFactActions(QObject):
             return [
                 (_("Arrival or departure"), facts.open_missed_checkin_dialog),
                 (_("Observer"), facts.open_observer_dialog),
+                (_("Proxies"), partial(self._go_to_step, MeetingStep.PROXIES)),
             ]
         return []
 

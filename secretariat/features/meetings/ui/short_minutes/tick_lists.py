@@ -51,6 +51,7 @@ class PersonTick(QWidget):
         self.excused.setAccessibleName(f"{person.name}, {self.excused.text()}")
         options = [(name, _("proxy to {name}", name=name)) for name in holders if name != person.name]
         self.holder = with_accessible_name(ComboField([("", _("no proxy")), *options]), _("Represented by"))
+        self.holder.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.setLayout(row(self.present, self.excused, self.holder, spacing=6, margins=(0, 0, 10, 0)))
         self.present.clicked.connect(self._emit)
         self.excused.clicked.connect(self._emit)

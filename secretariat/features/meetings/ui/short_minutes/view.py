@@ -30,6 +30,7 @@ from secretariat.features.meetings.ui.shared.conflict_strip import TextConflictS
 from secretariat.features.meetings.ui.short_minutes.autosave import ShortMinutesAutosaver
 from secretariat.features.meetings.ui.short_minutes.text_edit import ShortMinutesEdit
 from secretariat.features.meetings.ui.short_minutes.tick_lists import AttendanceTicks, FollowedTaskTicks
+from secretariat.features.meetings.ui.void_proxy_strip import VoidProxyStrip
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -94,6 +95,7 @@ class ShortMinutesView(Page):
         self.name_members = button(_("Enter their names"), on=self._ask_members)
         self.question.add_action(self.name_members)
         self.people, self.followed = AttendanceTicks(), FollowedTaskTicks()
+        self.proxy_strip = VoidProxyStrip(self.context)
         self.quorum, self.todos = label("", "small", wrap=True), label("", "small", wrap=True)
         self.text = with_accessible_name(ShortMinutesEdit(), _("Meeting notes"))
         self.text.setPlaceholderText(_("Type “1. Concert” to start a topic, or paste your notes."))
@@ -125,7 +127,8 @@ class ShortMinutesView(Page):
         sheet = Panel("surface", margins=(16, 12, 16, 8), spacing=8)
         sheet.add(row(self.body, self.day, self.hour, (self.place, 1), self.more), self.warning, self.question)
         sheet.add(self.conflict_strip)
-        sheet.add(self.people, self.quorum, divider_line(), self.followed, self._tools, (self.text, 1), self.todos)
+        sheet.add(self.people, self.proxy_strip, self.quorum)
+        sheet.add(divider_line(), self.followed, self._tools, (self.text, 1), self.todos)
         foot = Panel("surface", margins=(16, 8, 16, 8))
         foot.add(row(self.send, self.pdf, self.word, (self.status, 1), self.correct, self.finish))
         self.setLayout(column((sheet, 1), divider_line(), foot, spacing=0))
@@ -196,6 +199,10 @@ class ShortMinutesView(Page):
                 set_value(getattr(content, name))
         self._shown = {name: getattr(content, name) for name in setters} | {"bodies": page.bodies}
         self.people.show_people(content.people, allows_proxies=page.allows_proxies)
+        if page.void_proxies and not page.is_finished:
+            self.proxy_strip.show_proxy(*page.void_proxies[0])
+        else:
+            self.proxy_strip.set_result("warn", "")
         self.followed.show_tasks(content)
         is_locked = page.is_finished and not saver.is_correcting
         has_members = not page.lists_only_officers and any(not person.is_guest for person in content.people)
