@@ -158,6 +158,7 @@ def test_the_convocation_names_each_election_with_who_stands_and_the_online_vote
         "Élection du conseil : 2 sièges à pourvoir. Candidatures reçues au 14 mai 2026 :"
         " Hugo Pelletan et Lucie Vannier.",
         "Comité d’éthique : 1 siège à pourvoir.",
+        "Pour présenter votre candidature, adressez-vous à l’association.",
     ]
     assert "voter en ligne (art. 9)." in " ".join(format_advance_voting_paragraphs(draft.meeting.statutes)[0].split())
     assert not format_advance_voting_paragraphs(replace(draft.meeting.statutes, electronic_vote_allowed=False))

@@ -102,7 +102,7 @@ def test_child_without_a_vote_is_invited_without_a_proxy_form(app: Application, 
     meeting_id = plan_assembly(app)
     child, adult = (read_convocation(app, meeting_id, party_id) for party_id in (families.hugo, families.monique))
     assert "moins de 16 ans" in child
-    assert "relève de l’usage" in child
+    assert "relève de l’usage" not in child
     assert "donne pouvoir" not in child
     assert "le pouvoir joint" not in child
     assert "donne pouvoir" in adult
