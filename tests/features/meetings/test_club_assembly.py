@@ -112,6 +112,7 @@ def test_child_without_a_vote_is_invited_without_a_proxy_form(app: Application, 
 def test_guardian_signs_the_proxy_form_of_a_child(app: Application, families: Families) -> None:
     text = read_convocation(app, plan_assembly(app), families.hugo)
     assert "son responsable légal, Sophie Martin, vote en son nom" in text
+    assert "relève de l’usage" in text
     assert "ne sert que si le responsable légal ne peut pas venir" in text
     assert "Sophie Martin, responsable légal de Hugo Chevalier" in text
 
