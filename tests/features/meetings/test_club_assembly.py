@@ -97,12 +97,17 @@ def test_frozen_roll_ignores_a_later_voting_age(app: Application, families: Fami
     assert load_entries(app, meeting_id) == before
 
 
+def test_the_voting_age_is_called_a_custom_until_the_statutes_set_it(app: Application, families: Families) -> None:
+    assert "relève de l’usage" in read_convocation(app, plan_assembly(app), families.hugo)
+    set_voting_age(app, 16, guardian_votes=True)
+    assert "relève de l’usage" not in read_convocation(app, plan_assembly(app), families.hugo)
+
+
 def test_child_without_a_vote_is_invited_without_a_proxy_form(app: Application, families: Families) -> None:
     set_voting_age(app, 16, guardian_votes=False)
     meeting_id = plan_assembly(app)
     child, adult = (read_convocation(app, meeting_id, party_id) for party_id in (families.hugo, families.monique))
     assert "moins de 16 ans" in child
-    assert "relève de l’usage" not in child
     assert "donne pouvoir" not in child
     assert "le pouvoir joint" not in child
     assert "donne pouvoir" in adult

@@ -18,6 +18,9 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.members.rules import Channel
 
+TITLE_OR_PLACE = {"title_or_place": True}
+"""Marks a field that corrects the meeting's column of the same name."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WriteResolution:
@@ -211,11 +214,11 @@ class CorrectOpening:
     chaired_by: str
     secretary: str
     tellers: str = ""
-    title: str | None = None
-    room: str | None = None
-    street: str | None = None
-    postcode: str | None = None
-    city: str | None = None
+    title: str | None = field(default=None, metadata=TITLE_OR_PLACE)
+    room: str | None = field(default=None, metadata=TITLE_OR_PLACE)
+    street: str | None = field(default=None, metadata=TITLE_OR_PLACE)
+    postcode: str | None = field(default=None, metadata=TITLE_OR_PLACE)
+    city: str | None = field(default=None, metadata=TITLE_OR_PLACE)
     opened_at: datetime | None = None
     closed_at: datetime | None = None
     hours: tuple[time | None, time | None] | None = None

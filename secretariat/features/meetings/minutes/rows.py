@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
+from secretariat.features.meetings.minutes.commands import TITLE_OR_PLACE, CorrectOpening
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheckContext
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
@@ -24,7 +25,7 @@ class MinutesEditorData:
     usual_officers: Mapping[str, str] = field(default_factory=dict)  # chair and secretary, from the mandates
 
 
-TITLE_AND_PLACE_FIELDS = ("title", "room", "street", "postcode", "city")
+TITLE_AND_PLACE_FIELDS = tuple(entry.name for entry in fields(CorrectOpening) if entry.metadata == TITLE_OR_PLACE)
 
 
 def get_opening_values(facts: MeetingFacts, detail: LiveMeetingDetail) -> dict[str, object]:

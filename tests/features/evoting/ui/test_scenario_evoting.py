@@ -94,7 +94,7 @@ MINUTES = (
     "3 sièges sont à pourvoir. Le scrutin est secret.",
     "Dépouillement : 15 bulletins, 1 blanc, 0 nul, 14 suffrages exprimés. Majorité relative : le plus grand nombre de"
     " voix l’emporte. 13 bulletins ont été déposés en ligne.",
-    "Mme Claire Aubert (Altimec) 13 élue M. Karim Haddad (Dynaflux) 8 élu Mme Édith Lenoir (Capteo) 10 élue M. Basile"
+    "Mme Claire Aubert (Altimec) 13 élue Mme Édith Lenoir (Capteo) 10 élue M. Karim Haddad (Dynaflux) 8 élu M. Basile"
     " Morin (Brivatech) 6 non élu",
     "Mme Claire Aubert (Altimec), M. Karim Haddad (Dynaflux) et Mme Édith Lenoir (Capteo) sont élus.",
     "Les mandats prennent fin le 10 juin 2030.",  # three years

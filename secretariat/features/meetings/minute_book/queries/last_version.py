@@ -14,7 +14,7 @@ from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.minutes.rules.fact_placeholders import remove_signing_line
 from secretariat.features.meetings.models import MeetingMinutes
 
-DRAFT_COLUMNS = ("body", "chaired_by", "secretary")
+DRAFT_COLUMNS = (MeetingMinutes.body.key, MeetingMinutes.chaired_by.key, MeetingMinutes.secretary.key)
 """Columns of the minutes that finishing fills in from the facts."""
 
 

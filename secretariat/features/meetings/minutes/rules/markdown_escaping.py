@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import enum
 import re
-from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
 from typing import TypeVar, cast
 
 from secretariat.core.rich_text import escape_markdown_inline as escape_markdown_inline
-from secretariat.features.meetings.minutes.rules.meeting_facts import ItemFact, NoteFact, ResolutionFact
+from secretariat.features.meetings.minutes.rules.meeting_facts import MULTILINE
 
 _BULLET = re.compile(r"^[-+*]\s+")
 
@@ -34,13 +33,6 @@ def escape_markdown_block(text: str) -> str:
 
 Fact = TypeVar("Fact")
 
-# Multi-line texts keep their lists, so they are escaped line by line where they are used.
-_MULTILINE_FIELDS: Mapping[type, frozenset[str]] = {
-    NoteFact: frozenset({"text"}),
-    ItemFact: frozenset({"details"}),
-    ResolutionFact: frozenset({"text", "presented_text", "result_text"}),
-}
-
 
 def escape_fact(fact: Fact) -> Fact:
     """Return a copy of a fact with its titles, names and remarks escaped for Markdown, recursively."""
@@ -53,11 +45,10 @@ def _escape_value(value: object) -> object:
     if isinstance(value, tuple):
         return tuple(map(_escape_value, value))
     if is_dataclass(value) and not isinstance(value, type):
-        skipped = _MULTILINE_FIELDS.get(type(value), frozenset())
         changes = {
             field.name: _escape_value(getattr(value, field.name))
             for field in fields(value)
-            if field.name not in skipped
+            if field.metadata != MULTILINE
         }
         return replace(value, **changes)
     return value

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime, time
 from fractions import Fraction
 
@@ -13,6 +13,9 @@ from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.features.members.rules import Channel
+
+MULTILINE = {"multiline": True}
+"""Marks a text that keeps its lists, and so is escaped line by line where it is used."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -145,11 +148,11 @@ class ResolutionFact:
 
     number: int
     title: str
-    text: str
+    text: str = field(metadata=MULTILINE)
     state: ResolutionState
     id: int = 0
     instant: datetime | None = None
-    presented_text: str = ""  # The text before amendment at the meeting.
+    presented_text: str = field(default="", metadata=MULTILINE)  # The text before amendment at the meeting.
     amended_by: str = ""
     part: AssemblyPart = AssemblyPart.ORDINARY
     method: VoteProcedure | None = VoteProcedure.SHOW_OF_HANDS  # None if nobody entered it
@@ -179,7 +182,7 @@ class ResolutionFact:
     late_reason: str = ""  # Why it was voted although not on the agenda.
     explanation: str = ""
     chair: FormattedName | None = None
-    result_text: str = ""
+    result_text: str = field(default="", metadata=MULTILINE)
     election: ElectionFact | None = None
     in_room: VoteTally | None = None  # The tally without advance votes.
     roll_call: tuple[tuple[int, FormattedName, BallotChoice], ...] = ()  # (party id, name, choice)
@@ -286,7 +289,7 @@ class PauseFact:
 class NoteFact:
     """Hold a note; one taken before the opening or after the closing has no ``instant``."""
 
-    text: str
+    text: str = field(metadata=MULTILINE)
     id: int = 0
     instant: datetime | None = None
 
@@ -322,7 +325,7 @@ class ItemFact:
     number: int
     title: str
     id: int = 0
-    details: str = ""
+    details: str = field(default="", metadata=MULTILINE)
     presenter: str = ""
     is_late: bool = False
     announced_on: date | None = None
