@@ -48,6 +48,7 @@ NAMES = (*ADULTS, *CHILDREN)
 CHAIR = ADULTS[0]
 MANDATE_ENDS = {ADULTS[1]: None, ADULTS[2]: HELD_ON, ADULTS[3]: date(2029, 1, 1)}
 VOTED_TITLES = ("Budget", "Modification des statuts")
+ELECTION_TITLE = "Élection du conseil"
 MODES = {AttendanceStatus.PRESENT: ParticipationMode.ROOM, AttendanceStatus.REMOTE: ParticipationMode.REMOTE}
 # None leaves the statutes silent.
 RULES: dict[str, tuple[object, ...]] = {
@@ -80,6 +81,7 @@ class Assembly:
     casting: BallotChoice
     candidates: list[str]
     seats: int
+    is_list_vote: bool
     ballots: list[list[str]]
 
     def count_choices(self, title: str, votes: int) -> tuple[GroupTally, ...]:
@@ -101,7 +103,8 @@ def assemblies(draw: st.DrawFn) -> Assembly:
     holders = [CHAIR, *attendees[:2], others[-1]]  # The last one is absent.
     early_givers = random.sample(others[2:-3], 4)  # Some come after all.
     candidates = random.sample(ADULTS[1:6], random.randint(2, 4))
-    seats = random.randint(1, len(candidates))
+    is_list_vote = random.choice([True, False])
+    seats = len(candidates) if is_list_vote else random.randint(1, len(candidates))
     return Assembly(
         rules={
             kind: {name: random.choice(values) for name, values in RULES.items()}
@@ -111,10 +114,14 @@ def assemblies(draw: st.DrawFn) -> Assembly:
         early_proxies={giver: random.choice([*holders, None]) for giver in early_givers},
         door_proxies={giver: random.choice(holders) for giver in others[-3:-1]},
         counts_video=random.choice([True, False]),
-        choices={title: random.choices(list(BallotChoice), (12, 6, 2, 1, 1), k=len(NAMES)) for title in VOTED_TITLES},
+        choices={
+            title: random.choices(list(BallotChoice), (12, 6, 2, 1, 1), k=len(NAMES))
+            for title in (*VOTED_TITLES, ELECTION_TITLE)
+        },
         casting=random.choice([BallotChoice.FOR, BallotChoice.AGAINST]),
         candidates=candidates,
         seats=seats,
+        is_list_vote=is_list_vote,
         ballots=[random.sample(candidates, random.randint(1, seats)) for _name in NAMES],
     )
 
@@ -152,7 +159,7 @@ def club(tmp_path_factory: pytest.TempPathFactory) -> Club:
         )
         for title in VOTED_TITLES
     }
-    election_item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection du conseil"))
+    election_item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title=ELECTION_TITLE))
     app.close_without_backup()
     return Club(file, people, board_id, meeting_id, item_ids, election_item_id)
 
@@ -195,7 +202,8 @@ def play_live(app: Application, clock: FixedClock, club: Club, assembly: Assembl
             agenda_item_id=club.election_item_id,
             body_id=club.board_id,
             seats=assembly.seats,
-            kind=ElectionKind.SEVERAL,
+            title=ELECTION_TITLE,
+            kind=ElectionKind.TOGETHER if assembly.is_list_vote else ElectionKind.SEVERAL,
         )
     )
     candidates = {
@@ -225,13 +233,14 @@ def play_live(app: Application, clock: FixedClock, club: Club, assembly: Assembl
             RecordCounts(resolution_id=resolution.id, counts=assembly.count_choices(resolution.title, votes))
         )
         voting.proclaim(resolution.id, casting=assembly.casting if resolution.rule.has_casting_vote else None)
-    app.live_meeting.vote_without_quorum(meeting_id, "Urgence")
-    round_id = voting.open_round(election_id)
-    scores = {id_: assembly.count_ballots(name, votes) for id_, name in candidates.items()}
-    voting.record_round(RecordRound(round_id=round_id, ballot_count=votes, votes=scores))
-    voting.close_round(round_id)
-    if not voting.election(election_id).is_closed:
-        voting.close_election(election_id, leaves_vacant=True)
+    if not assembly.is_list_vote:
+        app.live_meeting.vote_without_quorum(meeting_id, "Urgence")
+        round_id = voting.open_round(election_id)
+        scores = {id_: assembly.count_ballots(name, votes) for id_, name in candidates.items()}
+        voting.record_round(RecordRound(round_id=round_id, ballot_count=votes, votes=scores))
+        voting.close_round(round_id)
+        if not voting.election(election_id).is_closed:
+            voting.close_election(election_id, leaves_vacant=True)
     app.live_meeting.close_meeting(meeting_id)
     return votes
 
@@ -261,19 +270,29 @@ def type_up(app: Application, club: Club, assembly: Assembly, votes: int) -> Non
                 stated=StatedResult(),
             )
         )
-    app.minutes.type_up_election(
-        TypeUpElection(
-            meeting_id=meeting_id,
-            agenda_item_id=club.election_item_id,
-            body_id=club.board_id,
-            seats=assembly.seats,
-            candidates=tuple(
-                StatedCandidate(person=club.people[name], votes=(assembly.count_ballots(name, votes),))
-                for name in assembly.candidates
-            ),
-            rounds=(StatedBallots(ballot_count=votes),),
-        )
+    election = TypeUpElection(
+        meeting_id=meeting_id,
+        agenda_item_id=club.election_item_id,
+        body_id=club.board_id,
+        seats=assembly.seats,
+        candidates=tuple(
+            StatedCandidate(person=club.people[name], votes=(assembly.count_ballots(name, votes),))
+            for name in assembly.candidates
+        ),
+        rounds=(StatedBallots(ballot_count=votes),),
     )
+    if assembly.is_list_vote:
+        tally = assembly.count_choices(ELECTION_TITLE, votes)[0].tally
+        election = replace(
+            election,
+            candidates=tuple(replace(candidate, votes=()) for candidate in election.candidates),
+            rounds=(StatedBallots(blank_count=tally.blank_count, null_count=tally.null_count),),
+            for_count=tally.for_count,
+            against_count=tally.against_count,
+            abstention_count=tally.abstention_count,
+            casting=assembly.casting,
+        )
+    app.minutes.type_up_election(election)
 
 
 def read_quorum(app: Application, club: Club) -> object:
@@ -285,6 +304,8 @@ def read_quorum(app: Application, club: Club) -> object:
 def read_results(app: Application, club: Club) -> object:
     results = []
     for resolution in app.voting.resolutions(club.meeting_id):
+        if resolution.title == ELECTION_TITLE:  # The mandates tell its result.
+            continue
         figures = resolution.figures
         assert figures is not None
         results.append((resolution.text, resolution.state, replace(figures, quorum=replace(figures.quorum, reason=""))))

@@ -43,10 +43,9 @@ from secretariat.features.ledger.queries.transactions import load_transaction_ro
 from secretariat.features.ledger.rows import TransactionFilter, TransactionRow
 from secretariat.features.ledger.rules import ZERO, CategoryKey, PaymentMethod, TransactionKind
 from secretariat.features.ledger.rules.periods import compute_tax_receipt_deadline
-from secretariat.features.members.models import Party
+from secretariat.features.members.models import Erasure, Party
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.age import is_minor
-from secretariat.features.privacy.models import Erasure
 from secretariat.features.privacy.rules import format_pseudonym
 from secretariat.hookspecs.people import ExternalPerson
 

@@ -315,6 +315,21 @@ class PartyName(Record):
     until: Mapped[date | None] = mapped_column(default=None)
 
 
+class Erasure(Record):
+    """Log an anonymisation without any erased data; the id is the number in the pseudonym.
+
+    ``party_id`` is None for a person who had no record.
+    """
+
+    __tablename__ = "erasure"
+    __permission__ = Permission.SECRETARIAT
+    __side_effects__ = (Record,)
+
+    party_id: Mapped[int | None] = mapped_column(default=None, index=True)
+    erased_on: Mapped[date]
+    erased_by: Mapped[str] = mapped_column(default="")
+
+
 class PartyMerge(Record):
     """Record that a party was merged into another, until they are unmerged (decision 053).
 

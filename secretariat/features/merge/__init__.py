@@ -14,7 +14,6 @@ FEATURE = Feature(
         "mail",
         "meetings",
         "members",
-        "privacy",
         "tasks",
     ),
     permission=Permission.SECRETARIAT,

@@ -44,7 +44,16 @@ from secretariat.features.meetings.queries.members_to_convene import load_conven
 from secretariat.features.members import queries as members
 from secretariat.features.members.importing.existing_member_values import format_field_value
 from secretariat.features.members.importing.importable_fields import BILLING, BY_KEY, POSTAL
-from secretariat.features.members.models import Category, College, Contact, Headcount, Membership, Party, PartyMerge
+from secretariat.features.members.models import (
+    Category,
+    College,
+    Contact,
+    Erasure,
+    Headcount,
+    Membership,
+    Party,
+    PartyMerge,
+)
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules import ENDED, AddressKind, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
@@ -84,7 +93,6 @@ from secretariat.features.merge.rules import (
     is_same_person,
     rank_membership_state,
 )
-from secretariat.features.privacy.models import Erasure
 from secretariat.features.tasks.models import Note, PartyFile, Task
 from secretariat.hookspecs.people import MERGE_COUNTERS, RowCounter
 

@@ -33,9 +33,9 @@ from secretariat.features.closing.models import AccountantExport
 from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.features.ledger.models import Invoice, Transaction
 from secretariat.features.mail.models import Message, MessageFile
-from secretariat.features.members.models import Household, HouseholdMember, Membership, Party
+from secretariat.features.members.models import Erasure, Household, HouseholdMember, Membership, Party
 from secretariat.features.members.rules import State
-from secretariat.features.privacy.models import DataRequest, Erasure
+from secretariat.features.privacy.models import DataRequest
 from secretariat.features.privacy.queries.data_subjects import load_selected_subjects
 from secretariat.features.privacy.queries.erasure_plan import (
     FileMentions,

@@ -1,4 +1,4 @@
-"""Define the tables of GDPR requests, retention periods and erasures."""
+"""Define the tables of GDPR requests and retention periods."""
 
 from datetime import date
 
@@ -60,20 +60,6 @@ class RetentionExtension(Record):
     reason: Mapped[str] = mapped_column(default="")
 
 
-class Erasure(Record):
-    """Log an anonymisation without any erased data; the id is the number in the pseudonym.
-
-    ``party_id`` is None for a person who had no record.
-    """
-
-    __tablename__ = "erasure"
-    __side_effects__ = (Record,)
-
-    party_id: Mapped[int | None] = mapped_column(default=None, index=True)
-    erased_on: Mapped[date]
-    erased_by: Mapped[str] = mapped_column(default="")
-
-
 PERSONAL_DATA_SPECS = (
     PersonalDataSpec(
         DataRequest,
@@ -103,5 +89,5 @@ PERSONAL_DATA_SPECS = (
         known_by=(RetentionExtension.name, RetentionExtension.email),
         delete_on_erasure=True,
     ),
-    *ownerless_tables(N_("Settings"), Retention, Erasure),
+    *ownerless_tables(N_("Settings"), Retention),
 )

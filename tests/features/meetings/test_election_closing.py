@@ -432,7 +432,7 @@ def test_no_undoing_leaves_a_round_open_in_a_closed_sitting(app: Application, cl
     app.undo(counted)
 
 
-def test_offices_and_acceptance_are_added_to_a_live_count_but_not_other_winners(
+def test_offices_and_acceptance_are_added_to_a_live_count_but_not_more_winners(
     app: Application, clock: FixedClock
 ) -> None:
     board = board_in_session(app, clock)
@@ -452,4 +452,23 @@ def test_offices_and_acceptance_are_added_to_a_live_count_but_not_other_winners(
     app.minutes.type_up_election(command)
     assert "accepte son mandat. Les fonctions sont attribuées à M. Hugo Delmas comme trésorier." in minutes_text(board)
     with pytest.raises(UserError):
-        app.minutes.type_up_election(replace(command, candidates=(StatedCandidate(person="Zoé Neuve"),)))
+        app.minutes.type_up_election(replace(command, candidates=(winner, StatedCandidate(person="Zoé Neuve"))))
+
+
+@pytest.mark.parametrize("is_candidate", [False, True])
+def test_a_wrong_name_is_corrected_after_a_live_count(app: Application, clock: FixedClock, is_candidate: bool) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board, seats=1)
+    hugo, léa = stand(board, election, "Hugo", "Léa")
+    hold_round(board, clock, election, {hugo: 12, léa: 5})
+    app.voting.close_election(election)
+    app.live_meeting.close_meeting(board.meeting)
+    right = StatedCandidate(person=board.people["Léa"] if is_candidate else "Zoé Neuve")
+    app.minutes.type_up_election(
+        TypeUpElection(meeting_id=board.meeting, body_id=CommitteeKind.BOARD, election_id=election, candidates=(right,))
+    )
+    row = app.voting.election(election)
+    scores = {candidate.name.split()[0]: row.round_rows[0].votes[candidate.id] for candidate in row.candidates}
+    assert scores == ({"Léa": 12, "Hugo": 5} if is_candidate else {"Zoé": 12, "Léa": 5})
+    seated = {mandate.person.split()[0] for mandate in app.committees.mandates(row.body_id)}
+    assert seated & {"Hugo", "Léa", "Zoé"} == {"Léa" if is_candidate else "Zoé"}

@@ -191,12 +191,11 @@ def test_the_sentence_states_only_what_was_entered(club):
 @pytest.mark.parametrize(
     "fields",
     [
-        {"for_count": 1, "against_count": 4},
         {"stated": StatedResult(is_unanimous=True), "against_count": 1},
         {"against_count": 1},
     ],
 )
-def test_figures_that_elect_nobody_are_refused(club, fields):
+def test_inconsistent_figures_are_refused(club, fields):
     with pytest.raises(UserError):
         club.elect((Office.PRESIDENT, club.alice), **fields)
 
@@ -397,3 +396,21 @@ def test_correcting_finished_minutes_corrects_the_mandates(club):
     app.minute_book.finish(club.meeting_id)
     assert club.officers() == {"Bruno": "Président"}
     assert app.minute_book.verify() is None
+
+
+def test_a_rejected_list_is_recorded_and_gives_the_offices_back(club):
+    club.name_first_officers()
+    election_id = club.elect((Office.PRESIDENT, club.denise), for_count=4, against_count=1)
+    club.elect((Office.PRESIDENT, club.denise), for_count=1, against_count=4, election_id=election_id)
+    assert club.officers() == FIRST_OFFICERS
+    assert club.statement() == "L’assemblée n’élit pas Mme Denise Roy comme présidente (1 voix pour et 4 contre)."
+
+
+def test_merged_and_erased_people_are_offered_only_where_they_stood(club):
+    election_id = club.elect(candidates=(StatedCandidate(person="Paul Neuf", is_elected=False),))
+    paul = club.app.voting.election(election_id).candidates[0].person_id
+    club.app.merge.merge(MergeRecords(kept_id=club.bruno, absorbed_id=club.etienne))
+    club.app.privacy.anonymise([paul])
+    for corrected_id, expected in ((None, set()), (election_id, {paul})):
+        people = club.app.minutes.election_choices(club.meeting_id, None, corrected_id).people
+        assert {row.person_id for row in people} == {club.alice, club.bruno, club.denise, club.camille} | expected

@@ -279,3 +279,42 @@ def test_an_election_is_checked_again_after_a_correction_of_the_attendance(assem
     )
     (gap,) = assembly.list_required()
     assert "Élection du conseil" in gap
+
+
+def test_a_vote_without_figures_is_checked_against_the_quorum_of_its_item(assembly: Assembly) -> None:
+    app = assembly.app
+    app.association.set_statute(SetStatute(meeting_kind=MeetingKind.EXTRAORDINARY, name="quorum", value="3/4"))
+    app.minutes.write_topic(SaveAgendaItem(meeting_id=assembly.id, item_id=assembly.budget, title="Statuts"))
+    absent = RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.ABSENT, party_id=assembly.people[-1])
+    app.meetings.record_presences(assembly.people[6:], absent)
+    counted = assembly.vote({"for_count": 6}).quorum
+    assert counted is not None
+    assert not counted.is_reached
+    text = assembly.text()
+    assert assembly.vote({}, unanimous=True).quorum == counted
+    assert assembly.text() == text.replace(" (6 voix)", "")
+    assert any("quorum" in check.text and not check.is_met for check in app.minutes.checks(assembly.id))
+
+
+def test_a_rejected_list_is_a_result_until_the_attendance_reverses_it(assembly: Assembly) -> None:
+    app = assembly.app
+    app.association.set_statute(
+        SetStatute(meeting_kind=MeetingKind.ORDINARY, name="majority_base", value=MajorityBase.PRESENT),
+        SetStatute(meeting_kind=MeetingKind.ORDINARY, name="majority", value="1/2"),
+    )
+    assembly.vote({}, unanimous=True)
+    assembly.elect(StatedCandidate(person=assembly.people[0]), for_count=5, against_count=4)
+    assert "n’élit pas au conseil d’administration Anne Aubert (5 voix pour et 4 contre)." in assembly.text()
+    assert assembly.list_required() == []
+    app.meetings.record_presence(
+        RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.ABSENT, party_id=assembly.people[-1])
+    )
+    assert len(assembly.list_required()) == 1
+
+
+def test_a_mistyped_item_is_flagged_although_its_vote_has_another_title(assembly: Assembly) -> None:
+    minutes = assembly.app.minutes
+    with answering(lambda _question: True):
+        minutes.write_topic(SaveAgendaItem(meeting_id=assembly.id, item_id=assembly.budget, title="Statuts"))
+    assembly.vote({}, unanimous=True, title="Article 5")
+    assert any("type du point" in check.text for check in minutes.checks(assembly.id))

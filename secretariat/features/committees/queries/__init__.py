@@ -25,7 +25,7 @@ from secretariat.features.committees.rules import (
     is_mandate_active,
     select_in_office,
 )
-from secretariat.features.members.models import Contact, Membership, Party
+from secretariat.features.members.models import Contact, Erasure, Membership, Party, PartyMerge
 from secretariat.features.members.rules import PartyKind, State
 
 # Other fields are not read: « Secrétaire » may be a member's profession.
@@ -127,14 +127,18 @@ def has_mandates(session: Session, body_id: int) -> bool:
     return session.scalar(select(Mandate.id).where(Mandate.body_id == body_id).limit(1)) is not None
 
 
-def load_person_choices(session: Session) -> tuple[CommitteePersonChoice, ...]:
-    """Load every person for selection: once per organisation represented, or once if there is none."""
+def load_person_choices(session: Session, kept_ids: Sequence[int] = ()) -> tuple[CommitteePersonChoice, ...]:
+    """Load every person for selection: once per organisation represented, or once if there is none.
+
+    Merged and erased people are left out, except ``kept_ids``, whom the records being edited already name.
+    """
+    gone_ids = select(PartyMerge.absorbed_id).union(select(Erasure.party_id).where(Erasure.party_id.is_not(None)))
     person, organisation = alias(Party, "person"), alias(Party, "organisation")
     query = (
         select(person.id, person.name, organisation.id, organisation.name)
         .outerjoin(Contact, (Contact.person_id == person.id) & Contact.until.is_(None))
         .outerjoin(organisation, organisation.id == Contact.organisation_id)
-        .where(person.kind == PartyKind.PERSON)
+        .where(person.kind == PartyKind.PERSON, person.id.not_in(gone_ids) | person.id.in_(kept_ids))
         .order_by(person.sort_key, person.id, organisation.sort_key)
     )
     return tuple(

@@ -14,6 +14,7 @@ from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.members.rules import Channel
@@ -132,7 +133,7 @@ class TypeUpElection:
 
     ``body_id`` may be the kind of a committee to create. Without ``seats``, no seat is reported as vacant. The counts
     are those of one vote on the whole list; if every candidate has a score instead, the scores decide. ``leaving_ids``
-    and ``staying_ids`` are people in office. An election counted live keeps its candidates and figures.
+    and ``staying_ids`` are people in office. An election counted live keeps its figures.
     """
 
     meeting_id: int
@@ -147,6 +148,8 @@ class TypeUpElection:
     for_count: int | None = None
     against_count: int | None = None
     abstention_count: int | None = None
+    college_counts: tuple[GroupTally, ...] = ()  # instead of the three counts, where colleges are weighted
+    casting: BallotChoice | None = None
     leaving_ids: frozenset[int] = frozenset()
     staying_ids: frozenset[int] = frozenset()
     is_by_board: bool = False
@@ -154,6 +157,20 @@ class TypeUpElection:
     ends_on: date | None = None
     ends_at_next_assembly: bool = False
     spot: MinutesPosition | None = None
+
+    @property
+    def has_list_counts(self) -> bool:
+        return self.for_count is not None or bool(self.college_counts)
+
+    @property
+    def list_tally(self) -> VoteTally:
+        """Add up the votes for and against the whole list, and the abstentions."""
+        tally = VoteTally(
+            for_count=self.for_count or 0,
+            against_count=self.against_count or 0,
+            abstention_count=self.abstention_count or 0,
+        )
+        return sum((count.tally for count in self.college_counts), tally)
 
     @property
     def is_scored(self) -> bool:
@@ -176,11 +193,11 @@ class TypeUpElection:
         scores = [votes for candidate in self.candidates for votes in candidate.votes if votes is not None]
         if min(self.for_count or 0, self.against_count or 0, self.abstention_count or 0, *scores) < 0:
             check.add_error("for_count", N_("A number of votes cannot be negative."))
-        elif self.stated.is_unanimous and (self.against_count or self.abstention_count):
+        elif self.stated.is_unanimous and self.list_tally.for_count < self.list_tally.total:
             check.add_error("is_unanimous", N_("A vote with votes against or abstentions is not unanimous."))
         elif self.for_count is None and (self.against_count or self.abstention_count):
             check.add_error("for_count", N_("Also enter the number of votes in favour."))
-        elif self.for_count is not None and scores:
+        elif self.has_list_counts and scores:
             check.add_error("for_count", N_("Enter either one vote for the whole list or each candidate’s votes."))
         check.finish()
 

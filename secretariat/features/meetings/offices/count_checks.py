@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime
 
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
 from secretariat.features.meetings import queries as meeting_queries
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Election
@@ -16,25 +17,33 @@ from secretariat.features.meetings.voting.queries import elections as election_q
 from secretariat.features.meetings.voting.rules.election_winners import (
     InconsistentCountsError,
 )
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
+from secretariat.features.meetings.voting.rules.electorate import Electorate
 from secretariat.features.meetings.voting.rules.for_against_majority import (
-    MajorityBaseTotals,
-    MajorityRule,
     VoteTally,
-    decide_by_majority,
 )
+from secretariat.features.meetings.voting.rules.list_vote import ListVote
+from secretariat.features.meetings.voting.rules.resolution_outcome import CountingRules, decide_resolution
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+
+NEEDS_COLLEGES_MESSAGE = N_("Votes are weighted by college. Enter the votes of each college instead of the totals.")
 
 
-def check_against_attendance(
-    session: Session, meeting: Meeting, count: int, at: datetime
-) -> tuple[MajorityRule, MajorityBaseTotals]:
-    """Return the majority that applies. Raises ``InconsistentCountsError`` if ``count`` exceeds the votes present."""
-    if not count:
-        return MajorityRule(), MajorityBaseTotals()
-    rule = queries.build_majority_rule(queries.load_statutes_for_part(session, meeting, AssemblyPart.ORDINARY))
+def load_voters(session: Session, meeting: Meeting, at: datetime) -> Electorate:
     moment = queries.load_attendance_at(session, meeting, AssemblyPart.ORDINARY, at, meeting.held_on, from_list=True)
-    voters = queries.load_electorate(session, meeting, moment)
-    bases = queries.load_counting_rules(session, meeting, rule, voters).bases
+    return queries.load_electorate(session, meeting, moment)
+
+
+def load_list_rules(session: Session, meeting: Meeting, election: Election, voters: Electorate) -> CountingRules:
+    """Load the rules of a vote on a whole list, which are those of a resolution under the same agenda item."""
+    item_id = election.agenda_item_id
+    part = session.get_one(MeetingAgendaItem, item_id).part if item_id else AssemblyPart.ORDINARY
+    statutes = queries.load_statutes_for_part(session, meeting, queries.resolve_part(meeting, part), item_id)
+    return queries.load_counting_rules(session, meeting, queries.build_majority_rule(statutes), voters)
+
+
+def check_against_attendance(session: Session, meeting: Meeting, count: int, at: datetime) -> Electorate:
+    """Return the voters. Raises ``InconsistentCountsError`` if ``count`` exceeds the votes present."""
+    voters = load_voters(session, meeting, at)
     # The time of the vote is unknown, and some may have left since.
     attendance = meeting_queries.load_attendance_records(session, meeting.id)
     left = (
@@ -52,7 +61,7 @@ def check_against_attendance(
             count=count,
             present=present,
         )
-    return rule, bases
+    return voters
 
 
 def find_count_problem(session: Session, meeting: Meeting, election: Election, at: datetime) -> str:
@@ -64,14 +73,24 @@ def find_count_problem(session: Session, meeting: Meeting, election: Election, a
         against_count=election.against_count or 0,
         abstention_count=election.abstention_count or 0,
     )
-    count = tally.total
+    vote = ListVote.from_json(election.stated)
+    count = sum(vote.by_college.values(), tally).total
     for round_ in election_queries.load_rounds(session, election.id):
         best = max((row.votes for row in election_queries.load_candidate_votes(session, round_.id)), default=0)
         count = max(count, round_.ballot_count, best + round_.blank_count + round_.null_count)
+        tally = replace(tally, blank_count=round_.blank_count, null_count=round_.null_count)
+    if not count:
+        return ""
     try:
-        rule, bases = check_against_attendance(session, meeting, count, at)
+        voters = check_against_attendance(session, meeting, count, at)
     except InconsistentCountsError as error:
         return str(error)
-    if election.for_count is not None and not decide_by_majority(tally, rule, bases, BallotChoice.FOR).is_adopted:
-        return _("These figures elect nobody. Check the votes for and against.")
-    return ""
+    if election.for_count is None:  # Scores and weighted results do not depend on the attendance.
+        return ""
+    rules = load_list_rules(session, meeting, election, voters)
+    if rules.weights is not None:
+        return _(NEEDS_COLLEGES_MESSAGE)
+    is_adopted = decide_resolution((GroupTally(tally=tally),), rules, vote.casting).is_adopted
+    candidates = election_queries.load_candidates(session, election.id)
+    is_reversed = bool(vote.rejected_ids) if is_adopted else any(row.elected_in for row in candidates)
+    return _("These figures now give the opposite result. Check the election and save it again.") if is_reversed else ""

@@ -32,15 +32,20 @@ from secretariat.features.meetings.minutes.rules.names_and_numbers import (
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices, SittingMember
 from secretariat.features.meetings.offices.text import (
+    describe_list_vote,
     format_elected_to,
     format_election_statement,
+    format_rejected_list,
     format_winner,
     is_board_election_title,
     is_office_election_title,
 )
+from secretariat.features.meetings.queries import load_meeting_statutes
 from secretariat.features.meetings.voting.models import Candidate, Election
 from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries import load_meeting_college_weights
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
+from secretariat.features.meetings.voting.rules.list_vote import ListVote
 from secretariat.features.members.models import Party
 
 
@@ -99,6 +104,8 @@ def load_election_choices(
     if election_id is not None:
         election = election_queries.load_election_row(session, session.get_one(Election, election_id), meeting.held_on)
         committees.sort(key=lambda body: body.id != election.body_id)
+    statutes = load_meeting_statutes(session, meeting)
+    candidate_ids = [row.person_id for row in election.candidates if row.person_id] if election else []
     return ElectionChoices(
         meeting_id=meeting_id,
         item_id=item_id,
@@ -115,7 +122,9 @@ def load_election_choices(
             )
             for body in committees
         ),
-        people=load_person_choices(session),
+        people=load_person_choices(session, candidate_ids),
+        colleges=tuple(sorted(load_meeting_college_weights(session, meeting))) if statutes.votes_by_college else (),
+        has_casting_vote=statutes.casting_vote,
     )
 
 
@@ -150,7 +159,7 @@ def _load_figures(session: Session, election: Election) -> Iterator[str]:
                 label=_("Votes") if round_.number == 1 else _("Second round"),
                 names=format_list(scores),
             )
-    if election.mandate_ends_on:
+    if election.mandate_ends_on and any(map(keeps_seat, candidates)):
         until = format_date(election.mandate_ends_on)
         yield ngettext(
             "The mandate ends on {date}.", "The mandates end on {date}.", sum(map(keeps_seat, candidates)), date=until
@@ -159,18 +168,24 @@ def _load_figures(session: Session, election: Election) -> Iterator[str]:
 
 def load_statement(session: Session, election: Election) -> str:
     """State who elects whom, and by what vote: « Le bureau élit Mme Allain comme présidente, à l’unanimité. »"""
-    winners = _load_winners(session, election)
-    if not winners:
+    rejected_ids = ListVote.from_json(election.stated).rejected_ids
+    named = _load_winners(session, election, rejected_ids)
+    if not named:
         return ""
     body = session.get_one(Committee, election.body_id)
     kind = MeetingKind.BOARD if election.is_by_board else session.get_one(Meeting, election.meeting_id).kind
-    is_implied = body.kind is CommitteeKind.BUREAU and all(row.offices or row.title for row, _text in winners)
+    is_implied = body.kind is CommitteeKind.BUREAU and all(row.offices or row.title for row, _text in named)
+    voters = format_deciding_committee(kind, "")
+    elected_to = "" if is_implied else format_elected_to(body.kind, body.name)
+    counts = (election.for_count, election.against_count, election.abstention_count)
+    if rejected_ids:
+        return format_rejected_list(voters, elected_to, [text for _row, text in named], counts)
     return format_election_statement(
-        voters=format_deciding_committee(kind, ""),
-        elected_to="" if is_implied else format_elected_to(body.kind, body.name),
-        reelected=[text for row, text in winners if row.is_reelected],
-        elected=[text for row, text in winners if not row.is_reelected],
-        counts=(election.for_count, election.against_count, election.abstention_count),
+        voters=voters,
+        elected_to=elected_to,
+        reelected=[text for row, text in named if row.is_reelected],
+        elected=[text for row, text in named if not row.is_reelected],
+        counts=counts,
         is_unanimous=bool(election.stated and election.stated["is_unanimous"]),
     )
 
@@ -180,7 +195,7 @@ def load_remarks(session: Session, election: Election) -> str:
     if election.leaving_ids is None:
         return ""
     winners = _load_winners(session, election)
-    sentences = []
+    sentences = list(describe_list_vote(ListVote.from_json(election.stated)))
     if election.stated is None and (officers := [text for row, text in winners if row.offices or row.title]):
         sentences.append(_("The offices are given to {names}.", names=format_list(officers)))
     if winners and election.is_accepted and election.stated is not None:
@@ -202,10 +217,16 @@ def load_remarks(session: Session, election: Election) -> str:
     return " ".join(sentences)
 
 
-def _load_winners(session: Session, election: Election) -> list[tuple[Candidate, str]]:
-    """Load the winners by rank, then by family name, each with the words that name the person and the office."""
+def _load_winners(
+    session: Session, election: Election, rejected_ids: tuple[int, ...] = ()
+) -> list[tuple[Candidate, str]]:
+    """Load the winners, or a rejected list, by rank and family name, each with the words for person and office."""
     winners = sorted(
-        filter(keeps_seat, election_queries.load_candidates(session, election.id)),
+        (
+            row
+            for row in election_queries.load_candidates(session, election.id)
+            if keeps_seat(row) or row.id in rejected_ids
+        ),
         key=lambda row: PROTOCOL_ORDER[next(iter(row.offices), MandateFunction.MEMBER)],
     )
     return [

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 
 from sqlalchemy import select
 
@@ -13,6 +14,7 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_statutes_on
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.officer_changes import add_person_by_name, expand_presidency, get_or_create_bureau
@@ -24,9 +26,14 @@ from secretariat.features.committees.rules import (
     MandateFunction,
 )
 from secretariat.features.meetings import queries as meeting_queries
-from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
+from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.offices.count_checks import check_against_attendance
+from secretariat.features.meetings.offices.count_checks import (
+    NEEDS_COLLEGES_MESSAGE,
+    check_against_attendance,
+    load_list_rules,
+    load_voters,
+)
 from secretariat.features.meetings.offices.mandate_sync import (
     check_seats_allowed,
     reapply_elections,
@@ -46,18 +53,38 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     compute_round_outcome,
     keeps_seat,
 )
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, RoundState
+from secretariat.features.meetings.voting.rules.enums import ElectionKind, RoundState
 from secretariat.features.meetings.voting.rules.for_against_majority import (
-    VoteTally,
-    decide_by_majority,
+    MajorityRule,
+    Verdict,
+    serialize_fraction,
 )
+from secretariat.features.meetings.voting.rules.list_vote import ListVote
+from secretariat.features.meetings.voting.rules.resolution_outcome import (
+    TIED_VOTE,
+    CountingRules,
+    decide_resolution,
+    sum_by_college,
+)
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.features.meetings.voting.service.election_results import delete_slate_resolution
 from secretariat.features.meetings.voting.service.election_rounds import save_round_count
 from secretariat.features.meetings.voting.service.resolution_setup import delete_placeholder_resolutions
+from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import check_no_excess_votes
 from secretariat.features.members.models import Party
 
 RECORDED_LIVE_MESSAGE = N_("The votes on “{title}” were recorded during the meeting. Correct their figures instead.")
+_PERSON_COLUMNS = (
+    Candidate.person_id,
+    Candidate.name,
+    Candidate.organisation_id,
+    Candidate.organisation,
+    Candidate.born_on,
+    Candidate.joined_on,
+    Candidate.received_on,
+    Candidate.statement,
+)
 
 
 def record_election(unit: WriteUnit, meeting: Meeting, command: TypeUpElection) -> Election:
@@ -91,11 +118,46 @@ def delete_election(unit: WriteUnit, meeting: Meeting, election: Election) -> No
 
 
 def _match_counted_candidates(unit: WriteUnit, election: Election, command: TypeUpElection) -> list[Candidate]:
+    """Return the winners of a live count in the command's order, after correcting a wrong name."""
     candidates = election_queries.load_candidates(unit.session, election.id)
     winners: dict[object, Candidate] = {row.person_id: row for row in candidates if keeps_seat(row)}
-    if {(typed.person, typed.is_elected) for typed in command.candidates} != {(person, True) for person in winners}:
-        raise VoteStateError(RECORDED_LIVE_MESSAGE, title=election.title)
+    named = {typed.person for typed in command.candidates if typed.is_elected}
+    wrong = [row for person, row in winners.items() if person not in named]
+    # With two wrong names, nothing would tell whose votes are whose.
+    if len(wrong) > 1 or not len(named) == len(winners) == len(command.candidates):
+        raise VoteStateError(
+            N_(
+                "This election was counted during the meeting. Keep as many people elected, and replace one name at"
+                " a time."
+            )
+        )
+    for typed in command.candidates:
+        if typed.person not in winners:
+            rival = next((row for row in candidates if row.person_id == typed.person), None)
+            _replace_winner(unit, wrong[0], typed, rival)
+            winners[typed.person] = wrong[0]
     return [winners[typed.person] for typed in command.candidates]
+
+
+def _replace_winner(unit: WriteUnit, winner: Candidate, typed: StatedCandidate, rival: Candidate | None) -> None:
+    """Give a winner's votes and seat to another person. If that person stood as ``rival``, swap their votes."""
+    wrong_name = winner.name
+    take_back_seat(unit, winner)
+    if rival is None:
+        winner.name = ""
+        winner.statement = ""
+        winner.born_on = None
+        _set_person(unit, winner, _get_or_add_person(unit, typed), typed)
+        message = N_("{name} replaces {other}, with the same votes.")
+    elif has_imported_ballots(unit.session, OnlineBox.election_id, winner.election_id):
+        raise VoteStateError(N_("Votes were imported for these two candidates. They cannot be swapped."))
+    else:
+        for column in _PERSON_COLUMNS:
+            value = getattr(winner, column.key)
+            setattr(winner, column.key, getattr(rival, column.key))
+            setattr(rival, column.key, value)
+        message = N_("{name} and {other} have swapped their votes.")
+    unit.notices.append(_(message, name=winner.name, other=wrong_name))
 
 
 def _clear_rounds(unit: WriteUnit, election: Election) -> None:
@@ -110,12 +172,8 @@ def _clear_rounds(unit: WriteUnit, election: Election) -> None:
 
 
 def _check_counts(unit: WriteUnit, meeting: Meeting, command: TypeUpElection) -> None:
-    """Raise ``UserError`` if the figures exceed the known voters, or if the list lacks its majority."""
-    tally = VoteTally(
-        for_count=command.for_count or 0,
-        against_count=command.against_count or 0,
-        abstention_count=command.abstention_count or 0,
-    )
+    """Raise ``InconsistentCountsError`` if the figures exceed the known voters."""
+    tally = command.list_tally
     count = 0
     for index, ballots in enumerate(command.rounds):
         best = max((_get_votes(candidate, index) or 0 for candidate in command.candidates), default=0)
@@ -123,11 +181,41 @@ def _check_counts(unit: WriteUnit, meeting: Meeting, command: TypeUpElection) ->
         if ballots.ballot_count is not None and needed > ballots.ballot_count:
             raise InconsistentCountsError(N_("There are more votes than voters. Correct the figures."))
         count = max(count, needed, ballots.ballot_count or 0)
-    rule, bases = check_against_attendance(unit.session, meeting, 0 if command.is_by_board else count, unit.now)
-    if command.for_count is not None and not decide_by_majority(tally, rule, bases, BallotChoice.FOR).is_adopted:
-        raise ValidationError(
-            {"for_count": UserError(N_("These figures elect nobody. Check the votes for and against."))}
-        )
+    if count and not command.is_by_board:
+        check_against_attendance(unit.session, meeting, count, unit.now)
+
+
+def _decide_list(unit: WriteUnit, meeting: Meeting, election: Election, command: TypeUpElection) -> VoteDecision:
+    """Decide the vote on a whole list like a resolution of its agenda item."""
+    session = unit.session
+    if election.is_by_board:  # The assembly's attendance and colleges say nothing about the board.
+        statutes = load_statutes_on(session, MeetingKind.BOARD, meeting.held_on)
+        rules = CountingRules(rule=MajorityRule(has_casting_vote=statutes.casting_vote))
+    else:
+        voters = load_voters(session, meeting, unit.now)
+        rules = load_list_rules(session, meeting, election, voters)
+        if voters.votes and command.college_counts:
+            check_no_excess_votes(unit, meeting, voters, command.college_counts)
+    if rules.weights is not None and command.for_count is not None:
+        raise ValidationError({"for_count": UserError(NEEDS_COLLEGES_MESSAGE)})
+    ballots = next(iter(command.rounds), StatedBallots())
+    tally = replace(command.list_tally, blank_count=ballots.blank_count or 0, null_count=ballots.null_count or 0)
+    decision = decide_resolution(command.college_counts or (GroupTally(tally=tally),), rules, command.casting)
+    if decision.awaits_casting:
+        raise ValidationError({"casting": UserError(TIED_VOTE)})
+    return decision
+
+
+def _save_list_vote(
+    election: Election, command: TypeUpElection, decision: VoteDecision, listed_ids: tuple[int, ...]
+) -> None:
+    vote = ListVote(
+        rejected_ids=() if decision.is_adopted else listed_ids,
+        by_college=sum_by_college(command.college_counts),
+        score=serialize_fraction(decision.score),
+        casting=command.casting if decision.verdict in (Verdict.CASTING_FOR, Verdict.CASTING_AGAINST) else None,
+    )
+    election.stated = command.stated.to_json() | vote.to_json()
 
 
 def _get_votes(candidate: StatedCandidate, round_index: int) -> int | None:
@@ -185,26 +273,33 @@ def _save_candidates(unit: WriteUnit, election: Election, command: TypeUpElectio
     former = [row for row in election_queries.load_candidates(unit.session, election.id) if row.withdrawn_at is None]
     records = []
     for typed in command.candidates:
-        person = (
-            add_person_by_name(unit, typed.person) if isinstance(typed.person, str) else unit.get(Party, typed.person)
-        )
+        person = _get_or_add_person(unit, typed)
         record = next((row for row in former if row.person_id == person.id), None)
         record = record or Candidate(election_id=election.id, person_id=person.id)
         if record.organisation_id != typed.organisation_id:
             take_back_seat(unit, record)
-        member_id = typed.organisation_id or person.id
-        if not (record.name and person.is_archived):  # The minutes keep the name of someone erased since.
-            record.name = person.name
-        record.born_on = record.born_on or person.born_on
-        record.joined_on = election_queries.load_join_dates(unit.session, [member_id]).get(member_id)
-        record.organisation_id = typed.organisation_id
-        record.organisation = unit.get(Party, typed.organisation_id).name if typed.organisation_id else ""
+        _set_person(unit, record, person, typed)
         records.append(unit.add(record))
     for record in former:
         if record not in records:
             take_back_seat(unit, record)
             unit.delete(record)
     return records
+
+
+def _get_or_add_person(unit: WriteUnit, typed: StatedCandidate) -> Party:
+    return add_person_by_name(unit, typed.person) if isinstance(typed.person, str) else unit.get(Party, typed.person)
+
+
+def _set_person(unit: WriteUnit, record: Candidate, person: Party, typed: StatedCandidate) -> None:
+    record.person_id = person.id
+    member_id = typed.organisation_id or person.id
+    if not (record.name and person.is_archived):  # The minutes keep the name of someone erased since.
+        record.name = person.name
+    record.born_on = record.born_on or person.born_on
+    record.joined_on = election_queries.load_join_dates(unit.session, [member_id]).get(member_id)
+    record.organisation_id = typed.organisation_id
+    record.organisation = unit.get(Party, typed.organisation_id).name if typed.organisation_id else ""
 
 
 def _save_winners(
@@ -217,7 +312,13 @@ def _save_winners(
         for record, typed in zip(records, command.candidates, strict=True)
         if typed.is_elected
     }
-    if command.is_scored:
+    if command.has_list_counts:
+        decision = _decide_list(unit, meeting, election, command)
+        _save_list_vote(election, command, decision, tuple(won_in))
+        if not decision.is_adopted:
+            won_in = {}
+            unit.notices.append(_("The list does not have the required majority: nobody is elected."))
+    elif command.is_scored:
         computed = _compute_winners(unit, meeting, election, records, counts, won_in)
         question = ActionQuestion(
             title=_("Who was elected?"),
@@ -284,7 +385,7 @@ def _save_rounds(
             for record, typed in zip(records, command.candidates, strict=True)
             if (count := _get_votes(typed, index)) is not None
         }
-        if votes or ballots.ballot_count:
+        if votes or ballots.ballot_count or ballots.blank_count or ballots.null_count:
             round_ = ElectionRound(
                 election_id=election.id, number=index + 1, state=RoundState.CLOSED, opened_at=unit.now
             )

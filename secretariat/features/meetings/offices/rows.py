@@ -44,3 +44,5 @@ class ElectionChoices:
     election: ElectionRow | None
     bodies: tuple[ElectableBody, ...]
     people: tuple[CommitteePersonChoice, ...]
+    colleges: tuple[str, ...]  # empty unless votes are weighted
+    has_casting_vote: bool

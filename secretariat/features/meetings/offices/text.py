@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import capitalise_first, normalize
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, format_offices_title, neutralise_title
 from secretariat.features.meetings.minutes.rules.names_and_numbers import build_formatted_name
+from secretariat.features.meetings.voting.rules.list_vote import ListVote
 
 _OFFICE_ELECTION = re.compile(
     r"\b((re)?elections?|elire|designation|nomination|renouvellement|constitution)\b.*"
@@ -56,17 +57,43 @@ def format_election_statement(
             clauses.append(_(message, names=" ".join(filter(None, words))))
             elected_to = ""
     sentence = f"{capitalise_first(voters)} {format_list(clauses)}"
-    for_count, against_count, abstention_count = counts
-    if for_count is None:
+    votes = _format_counts(*counts)
+    if not votes:
         return f"{sentence}."
+    if is_unanimous:
+        return f"{sentence} ({votes})."
+    return _("{result}, by {votes}.", result=sentence, votes=votes)
+
+
+def format_rejected_list(
+    voters: str, elected_to: str, names: Sequence[str], counts: tuple[int | None, int | None, int | None]
+) -> str:
+    listed = f"{elected_to} {format_list(names)}".strip()
+    sentence = _("{voters} does not elect {names}", voters=capitalise_first(voters), names=listed)
+    votes = _format_counts(*counts)
+    return f"{sentence} ({votes})." if votes else f"{sentence}."
+
+
+def describe_list_vote(vote: ListVote) -> Iterator[str]:
+    """Yield the sentences about each college's votes and the casting vote."""
+    for college, tally in vote.by_college.items():
+        counts = _format_counts(tally.for_count, tally.against_count, tally.abstention_count)
+        yield _("{label}: {names}.", label=college, names=counts)
+    if vote.score:
+        yield _("Weighted by college, the votes for make {score}.", score=vote.score)
+    if vote.casting:
+        yield _("The chair’s casting vote breaks the tie.")
+
+
+def _format_counts(for_count: int | None, against_count: int | None, abstention_count: int | None) -> str:
+    if for_count is None:
+        return ""
     votes = [ngettext("{count} vote for", "{count} votes for", for_count)]
     if against_count:
         votes.append(ngettext("{count} against", "{count} against", against_count))
     if abstention_count:
         votes.append(ngettext("{count} abstention", "{count} abstentions", abstention_count))
-    if is_unanimous:
-        return f"{sentence} ({format_list(votes)})."
-    return _("{result}, by {votes}.", result=sentence, votes=format_list(votes))
+    return format_list(votes)
 
 
 def format_winner(name: str, civility: str, organisation: str, offices: Sequence[MandateFunction], title: str) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import enum
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import fields, replace
 from datetime import date
 from functools import partial
@@ -31,7 +31,10 @@ from secretariat.features.meetings.offices.rows import ElectableBody, ElectionCh
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
-from secretariat.features.meetings.voting.rules.enums import VoteProcedure
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, VoteProcedure
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.list_vote import ListVote
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.members.rules import Gender
 from secretariat.ui.actions import act
@@ -96,7 +99,10 @@ def open_election_dialog(
     service = context.opened.minutes
 
     def show(choices: ElectionChoices) -> None:
-        dialog = FactDialog(context, owner, _("Election"), choices.title, height=640, width=880)
+        subtitle = choices.title
+        if choices.election and ListVote.from_json(choices.election.stated).rejected_ids:
+            subtitle = _("The list does not have the required majority: nobody is elected.")
+        dialog = FactDialog(context, owner, _("Election"), subtitle, height=640, width=880)
         form = _ElectionForm(dialog.form, choices, context.today)
         if add_actions is not None and not form.is_counted:
             add_actions(dialog)
@@ -121,7 +127,7 @@ class _ElectionForm:
         election = choices.election
         self._form = form
         self._choices = choices
-        # The winners and figures of a live count are not typed again.
+        # The figures of a live count are not typed again.
         self.is_counted = election is not None and election.is_closed and election.stated is None
         candidates = election.active_candidates if election else ()
         self._candidates = [row for row in candidates if keeps_seat(row) or not self.is_counted]
@@ -160,7 +166,6 @@ class _ElectionForm:
     def _add_candidate(self, line: str) -> None:
         field = OfficerField()
         field.set_choices(self._choices.people)
-        field.setReadOnly(self.is_counted)
         field.textChanged.connect(lambda _text: self.show_fields())
         self._people[line] = field
         self._form.add(f"person_{line}", _("Candidate"), field, 4, check=field.check)
@@ -179,6 +184,12 @@ class _ElectionForm:
         form.add("is_unanimous", _("Vote on the whole list"), QCheckBox(_("Unanimously")), 4)
         for key, text in _COUNT_LABELS.items():
             form.add(key, _(text), CountEdit(minimum=0, max_digits=6), 2)
+        for rank, college in enumerate(self._choices.colleges):
+            for key, text in _COUNT_LABELS.items():
+                title = _("{name}: {title}", name=college, title=_(text).lower())
+                form.add(f"college_{rank}_{key}", title, CountEdit(minimum=0, max_digits=6), 4)
+        casting = ComboField([(None, "—"), (BallotChoice.FOR, _("For")), (BallotChoice.AGAINST, _("Against"))])
+        form.add("casting", _("Chair’s vote in a tie"), casting)
         for key, text, span in (
             ("is_accepted", _("The people elected accept their offices"), 8),
             ("shows_more", _("More options"), 4),
@@ -209,11 +220,15 @@ class _ElectionForm:
         by_id = {person.person_id: person for person in self._choices.people}
         sitting_ids = {member.person_id for member in self._choices.bodies[0].members}
         free_lines = iter(self._people)
+        vote = ListVote.from_json(election.stated)
+        for rank, college in enumerate(self._choices.colleges):
+            if tally := vote.by_college.get(college):
+                values |= {f"college_{rank}_{key}": getattr(tally, key) for key in _COUNT_KEYS}
         for person_id in election.leaving_ids or ():
             values[f"result_of_{person_id}"] = _Result.LEAVES
         for candidate in self._candidates:
             person_id = candidate.person_id or 0
-            is_elected = keeps_seat(candidate) or not election.is_closed
+            is_elected = keeps_seat(candidate) or candidate.id in vote.rejected_ids or not election.is_closed
             if person_id in sitting_ids and is_elected:
                 line = f"of_{person_id}"
                 values[f"result_{line}"] = _Result.NEWCOMER if candidate.is_newcomer else _Result.ELECTED
@@ -229,7 +244,7 @@ class _ElectionForm:
                 )
             elif candidate.title or candidate.replaces_offices:
                 values[f"office_{line}"] = candidate.title
-            for round_ in election.round_rows:
+            for round_ in () if self.is_counted else election.round_rows:
                 values[f"votes_{line}_{round_.number - 1}"] = round_.votes.get(candidate.id)
         for round_ in election.round_rows:
             values |= {f"{key}_{round_.number - 1}": getattr(round_, key) or None for key in _BALLOT_LABELS}
@@ -239,6 +254,7 @@ class _ElectionForm:
             "ends_on": election.mandate_ends_on,
             "seats": election.seats if election.vacant else None,
             "is_unanimous": stated.is_unanimous,
+            "casting": vote.casting,
             "method": stated.method,
             "has_second_round": any(round_.number > 1 for round_ in election.round_rows),
         }
@@ -252,13 +268,33 @@ class _ElectionForm:
         person_ids = {member.person_id for member in self._get_body().members}
         return [line for line, member in self._members.items() if member.person_id in person_ids]
 
+    def _list_vote_keys(self) -> list[str]:
+        """List the fields that the vote on the whole list needs."""
+        if self.is_counted:
+            return []
+        form = self._form
+        college_keys = [key for key in form.fields if key.startswith("college_") and not form.value("is_by_board")]
+        keys = ["is_unanimous", *college_keys]
+        if not college_keys or any(form.value(key) is not None for key in _COUNT_KEYS):
+            keys += _COUNT_KEYS
+        is_tie = form.value("for_count") and form.value("for_count") == form.value("against_count")
+        if is_tie or (college_keys and self._choices.has_casting_vote):
+            keys.append("casting")
+        return keys
+
+    def _read_college_counts(self, typed: dict[str, Any]) -> Iterator[GroupTally]:
+        for rank, college in enumerate(self._choices.colleges):
+            tally = VoteTally.from_json({key: typed[f"college_{rank}_{key}"] or 0 for key in _COUNT_KEYS})
+            if tally.total and not typed["is_by_board"]:
+                yield GroupTally(college=college, tally=tally)
+
     def show_fields(self) -> None:
         """Show the lines in use, with titles above the first of each group, and the options that apply."""
         form = self._form
         has_second = form.value("has_second_round")
         filled = max((int(line) + 1 for line, field in self._people.items() if field.text()), default=0)
-        count = filled if self.is_counted else max(filled + 1, self._least_lines)
-        shown = {"is_accepted", "shows_more", "is_unanimous", *_COUNT_LABELS}
+        count = max(filled + 1, self._least_lines)
+        shown = {"is_accepted", "shows_more", *self._list_vote_keys()}
         for lines in (self._list_member_lines(), list(self._people)[:count]):
             for line in lines:
                 keys = [f"person_{line}", f"office_{line}", f"result_{line}"]
@@ -277,7 +313,7 @@ class _ElectionForm:
         if not self._choices.is_assembly:
             shown.discard("is_by_board")
         if self.is_counted:
-            shown -= {"body_id", "shows_more", "is_unanimous", *_COUNT_LABELS, *self._rare_keys}
+            shown -= {"body_id", "shows_more", *self._rare_keys}
             shown |= {"ends_on", "ends_at_next_assembly"}
         for key, field in form.fields.items():
             field.setVisible(key in shown)
@@ -308,6 +344,8 @@ class _ElectionForm:
                 StatedBallots(**{key: typed[f"{key}_{round_}"] for key in _BALLOT_LABELS}) for round_ in rounds
             ),
             stated=StatedResult(is_unanimous=typed["is_unanimous"], method=typed["method"]),
+            college_counts=tuple(self._read_college_counts(typed)),
+            casting=typed["casting"],
             ends_on=typed["ends_on"],
             spot=None if election else spot,
             **{key: typed[key] for key in _COPIED_KEYS},

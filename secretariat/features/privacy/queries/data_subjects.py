@@ -31,13 +31,13 @@ from secretariat.features.events.rules.participant_import.participant_line impor
 from secretariat.features.ledger.models import Invoice, Receivable
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules import LATEST, ReceivableKind
-from secretariat.features.members.models import Consent, Contact, Guardianship, Membership, Party, PartyMerge
+from secretariat.features.members.models import Consent, Contact, Erasure, Guardianship, Membership, Party, PartyMerge
 from secretariat.features.members.queries import resolve_merged_party_id, select_current_memberships
 from secretariat.features.members.queries.households import load_household_ids
 from secretariat.features.members.rules import ENDED, PartyKind, Purpose, State, is_sole_trader
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY
 from secretariat.features.members.rules.name_parsing import split_full_name
-from secretariat.features.privacy.models import Erasure, RetentionExtension
+from secretariat.features.privacy.models import RetentionExtension
 from secretariat.features.privacy.queries import load_retention_years
 from secretariat.features.privacy.queries.rows_mentioning_people import PERSONAL_DATA_SPECS
 from secretariat.features.privacy.rows import DataSubjectRow

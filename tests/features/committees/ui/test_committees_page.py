@@ -243,3 +243,18 @@ def test_commissions_and_clubs_are_neither_shown_nor_offered(
     assert "club" not in shown
     assert "commission" not in shown
     page.mandate_editor.discard_and_close()
+
+
+def test_the_banner_gives_the_earlier_of_two_deadlines(page: CommitteesPage, app: Application, settle: Settle) -> None:
+    body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    person_ids = sorted({person.person_id for person in app.committees.person_choices()})
+    for person_id, day in zip(person_ids, (date(2027, 4, 1), date(2027, 4, 8)), strict=False):
+        app.committees.save_mandate(SaveMandate(body_id=body, person_id=person_id, starts_on=day))
+    settle()
+    assert len(app.committees.declarations()) == 2
+    assert "du 01/04/2027 est à déclarer avant le 01/07/2027." in texts(page.board)
+    press(page.board, "Marquer comme déclaré")
+    (dialog,) = (dialog for dialog in page.findChildren(FormDialog) if dialog.isVisible())
+    dialog.submit()
+    settle()
+    assert "est à déclarer" not in texts(page.board)

@@ -9,13 +9,17 @@ from PySide6.QtWidgets import QApplication
 
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
+from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
+from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.members.models import College, Membership
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
@@ -83,3 +87,37 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     assert statement + "Les personnes élues acceptent leurs fonctions. Yves Briand quitte" in editor_text(view)
     assert {row.first_name for row in window.context.opened.committees.officers(None)} == {"Anne", "Bruno"}
     assert [row.changed_on for row in window.context.opened.committees.declarations()] == [held_on]
+
+
+def test_a_list_is_decided_by_the_weights_of_the_colleges(window: MainWindow, home: Path) -> None:
+    app = bootstrap.new_association(home / "club.secretariat", Settings(actor="Catherine Bertin"))
+    create_club(app)
+    people = [add_person(app, name) for name in ("Anne Allain", "Bruno Caron", "Yves Briand")]
+    app.association.set_statute(SetStatute(meeting_kind=MeetingKind.ORDINARY, name="votes_by_college", value=True))
+    with app.store.write("Colleges") as unit:
+        friends = unit.add(College(name="Amis", weight="1/3"))
+        founders = unit.add(College(name="Fondateurs", weight="2/3"))
+        for membership in unit.session.query(Membership):
+            membership.college_id = founders.id if membership.party_id == people[0] else friends.id
+    held_on = app.today - timedelta(days=11)
+    meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
+    app.meetings.record_presences(
+        people, RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=people[0])
+    )
+    app.meetings.admit_voters(meeting_id, people)
+    app.close_without_backup()
+    window.open_target(str(home / "club.secretariat"))
+    settle(window)
+    window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
+    settle(window)
+    app = window.context.opened
+    page = window.findChildren(MeetingsPage)[0]
+    open_election_dialog(page, meeting_id)
+    submit_fact_dialog(lambda: settle(window), person_0="Yves Briand", college_0_for_count=2, college_1_against_count=1)
+    ((election_id, statement),) = app.minutes.election_statements(meeting_id).items()
+    assert "n’élit pas Yves Briand" in statement
+    assert "1/3" in statement
+    assert not app.committees.mandates()
+    open_election_dialog(page, meeting_id, election_id=election_id)
+    submit_fact_dialog(lambda: settle(window), college_1_for_count=1, college_1_against_count=0)
+    assert [mandate.person for mandate in app.committees.mandates()] == ["Yves Briand"]

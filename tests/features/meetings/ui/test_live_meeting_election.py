@@ -14,12 +14,14 @@ from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.live_meeting.election_view import assess_round_counts
 from secretariat.features.meetings.voting.models import Candidate, Election
 from secretariat.features.meetings.voting.rules.enums import RoundState
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
 from tests.helpers.ui.live_meeting_election import answer, count, elect, plain
+from tests.helpers.ui.minutes_editor_steps import submit_fact_dialog
 
 
 def test_a_second_round_fills_the_seat_that_is_left(held: Held) -> None:  # noqa: F811
@@ -54,6 +56,10 @@ def test_a_second_round_fills_the_seat_that_is_left(held: Held) -> None:  # noqa
     row = held.app.voting.election(election)
     assert row.is_closed
     assert [candidate.name for candidate in row.candidates if candidate.elected_in == 2] == ["Clémence Vasseur"]
+    open_election_dialog(held.page, held.meeting, election_id=election)
+    submit_fact_dialog(held.settle, person_1="Zoé Neuve")
+    row = held.app.voting.election(election)
+    assert [candidate.name for candidate in row.candidates if candidate.elected_in == 2] == ["Zoé Neuve"]
 
 
 def test_the_agenda_shows_that_officers_were_elected(held: Held) -> None:  # noqa: F811

@@ -46,11 +46,14 @@ def load_adopted_resolutions(session: Session, meeting: Meeting, *subjects: Agen
         .outerjoin(MeetingAgendaItem, MeetingAgendaItem.id == Resolution.agenda_item_id)
         .where(Resolution.meeting_id == meeting.id, Resolution.state == ResolutionState.ADOPTED)
     )
+    # Minutes typed up and finished in version 1.0 kept the hidden type of a renamed item, without asking.
+    reads_titles = meeting.quorum_counts_list_only and not subjects
     return [
         resolution
         for resolution, subject in session.execute(query.order_by(Resolution.number))
         if (guess_subject(resolution.title) if subject in (None, AgendaSubject.OTHER) else subject)
         in (subjects or _DECLARABLE_SUBJECTS)
+        or (reads_titles and guess_subject(resolution.title) is AgendaSubject.STATUTES)
     ]
 
 

@@ -327,6 +327,13 @@ class QuorumTracker:
         quorum = self._build_fact(vote, snapshot)
         return quorum, _get_rule_key(quorum) != _get_rule_key(self._last)
 
+    def load_special_quorum(self, vote: Resolution, instant: datetime) -> QuorumFact | None:
+        """Return the quorum of a vote without figures, if its rule is not that of the opening."""
+        if self._opening is None or self._meeting.quorum_counts_list_only:
+            return None
+        quorum, _has_new_rule = self.load_quorum_at(vote, instant)
+        return quorum if _get_rule_key(quorum) != _get_rule_key(self._opening) else None
+
     def _build_fact(self, vote: Resolution, snapshot: QuorumSnapshot) -> QuorumFact | None:
         if self._opening is None:
             return None

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, time
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
@@ -267,6 +268,9 @@ class VoteFactsLoader:
             return replace(fact, is_missing=record.state is ResolutionState.PENDING and self._is_typed_up)
         if self._is_typed_up:
             fact = replace(fact, has_new_quorum=fact.has_new_quorum_rule)
+        if record.figures is None and record.state in _VOTED:
+            quorum = self._quorums.load_special_quorum(record, self._resolve_stated_time(stated))
+            fact = replace(fact, quorum=quorum, has_new_quorum=bool(quorum), has_new_quorum_rule=bool(quorum))
         has_uncounted = fact.tally is not None and fact.tally.total != fact.vote_count
         return replace(
             fact,
@@ -282,6 +286,13 @@ class VoteFactsLoader:
             present_count=fact.present_count if fact.advance_count else 0,
             vote_count=fact.vote_count if fact.advance_count else 0,
         )
+
+    def _resolve_stated_time(self, stated: StatedResult) -> datetime:
+        """Return when to count the attendance for a vote: at its typed hour, else at the opening."""
+        if stated.at is None and self._detail.opened_at is not None:
+            return self._detail.opened_at
+        meeting = self._meeting
+        return datetime.combine(meeting.held_on, stated.at or time.max, ZoneInfo(meeting.time_zone))
 
     def _load_roll_call(self, record: Resolution) -> tuple[tuple[int, FormattedName, BallotChoice], ...]:
         if record.method is not VoteProcedure.ROLL_CALL:

@@ -354,6 +354,8 @@ def _iter_wording_warnings(
             suggestion=announced,
         )
     suggested = guess_subject(fact.title)
+    if suggested not in SPECIAL_RULE_SUBJECTS:
+        suggested = guess_subject(item.title)
     if item.id and suggested in SPECIAL_RULE_SUBJECTS and context.subjects.get(fact.id, suggested) is not suggested:
         yield replace(
             warning,

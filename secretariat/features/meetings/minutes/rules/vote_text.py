@@ -364,7 +364,7 @@ def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = 
     elif fact.late_reason:
         remarks.append(_append_explanation(fact.late_reason, _("This resolution was not on the agenda.")))
     remarks += format_movement_sentences(fact.movements)
-    if fact.verdict is not None and fact.quorum is not None and not fact.quorum.is_reached:
+    if fact.state in _VOTED and fact.quorum is not None and not fact.quorum.is_reached:
         remarks.append(format_vote_without_quorum(fact.quorum))
     elif fact.has_new_quorum and fact.quorum is not None:
         remarks.append(format_quorum_update(fact.quorum, has_new_rule=fact.has_new_quorum_rule))

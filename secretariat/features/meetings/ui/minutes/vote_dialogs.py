@@ -384,7 +384,7 @@ def iter_election_corrections(fact: ElectionFact) -> Iterator[Correction]:
         )
     if fact.elected and fact.is_ended:
         yield (
-            _("Offices and departures"),
+            _("People elected, offices and departures"),
             lambda location: open_election_dialog(location.parent, location.meeting_id, election_id=fact.id),
         )
 

@@ -303,6 +303,13 @@ def sum_by_channel(counted: Iterable[GroupTally]) -> dict[VoteChannel, VoteTally
     return tallies
 
 
+def resolve_part(meeting: Meeting, part: AssemblyPart) -> AssemblyPart:
+    """Return the part that applies; only a mixed assembly has a choice of two."""
+    if meeting.kind is MeetingKind.EXTRAORDINARY:
+        return AssemblyPart.EXTRAORDINARY
+    return part if meeting.kind is MeetingKind.MIXED else AssemblyPart.ORDINARY
+
+
 def load_counting_rules(session: Session, meeting: Meeting, rule: MajorityRule, voters: Electorate) -> CountingRules:
     """Combine a majority rule with the vote totals and college weights needed to decide a vote."""
     statutes = meeting_queries.load_meeting_statutes(session, meeting)

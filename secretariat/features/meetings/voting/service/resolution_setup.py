@@ -59,7 +59,9 @@ class ResolutionSetupActions(VotingServiceBase):
         """Load the statutes' majority rule for new resolutions, for each part of a meeting."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            parts = _PARTS if meeting.kind is MeetingKind.MIXED else (_resolve_part(meeting, AssemblyPart.ORDINARY),)
+            parts = (
+                _PARTS if meeting.kind is MeetingKind.MIXED else (queries.resolve_part(meeting, AssemblyPart.ORDINARY),)
+            )
             return {
                 part: queries.build_majority_rule(queries.load_statutes_for_part(unit.session, meeting, part))
                 for part in parts
@@ -105,7 +107,7 @@ class ResolutionSetupActions(VotingServiceBase):
             ]
             created = []
             for item in items:
-                part = _resolve_part(meeting, item.part)
+                part = queries.resolve_part(meeting, item.part)
                 resolution = _build_resolution(unit, meeting, part, item, item.title)
                 resolution.has_item_text = True
                 created.append(resolution)
@@ -136,14 +138,14 @@ class ResolutionSetupActions(VotingServiceBase):
             else:
                 meeting = self._lock_meeting(unit, command.meeting_id)
                 others = queries.load_resolutions(unit.session, meeting.id)
-                resolution = _build_resolution(unit, meeting, _resolve_part(meeting, command.part), item, title)
+                resolution = _build_resolution(unit, meeting, queries.resolve_part(meeting, command.part), item, title)
                 others.append(resolution)
             resolution.title = title
             resolution.agenda_item_id = command.agenda_item_id
             _write_text(unit, meeting, resolution, command.text.strip())
             resolution.explanation = command.explanation.strip()
-            if command.resolution_id is not None and resolution.part is not _resolve_part(meeting, command.part):
-                resolution.part = _resolve_part(meeting, command.part)
+            if command.resolution_id is not None and resolution.part is not queries.resolve_part(meeting, command.part):
+                resolution.part = queries.resolve_part(meeting, command.part)
             if command.rule is not None:
                 set_majority_rule(resolution, command.rule)
             if command.method is not None:
@@ -215,7 +217,11 @@ def add_resolution(unit: WriteUnit, meeting: Meeting, item_id: int | None, title
     later = {None, *(record.id for record in items[items.index(item) + 1 :])} if item is not None else set()
     existing = queries.load_resolutions(unit.session, meeting.id)
     resolution = _build_resolution(
-        unit, meeting, _resolve_part(meeting, item.part if item is not None else AssemblyPart.ORDINARY), item, title
+        unit,
+        meeting,
+        queries.resolve_part(meeting, item.part if item is not None else AssemblyPart.ORDINARY),
+        item,
+        title,
     )
     resolution.has_item_text = item is not None and all(record.agenda_item_id != item_id for record in existing)
     after = list(takewhile(lambda record: _may_renumber(record) and record.agenda_item_id in later, reversed(existing)))
@@ -284,13 +290,6 @@ def _delete(unit: WriteUnit, resolution: Resolution) -> None:
 _VOTING_STARTED_MESSAGE = N_(
     "Voting has started, so resolutions cannot be renumbered. Choose “Do not put it to the vote” instead."
 )
-
-
-def _resolve_part(meeting: Meeting, part: AssemblyPart) -> AssemblyPart:
-    """Return the part that applies; only a mixed assembly has a choice of two."""
-    if meeting.kind is MeetingKind.EXTRAORDINARY:
-        return AssemblyPart.EXTRAORDINARY
-    return part if meeting.kind is MeetingKind.MIXED else AssemblyPart.ORDINARY
 
 
 def _build_resolution(
