@@ -40,7 +40,7 @@ class MandateFunction(TextChoices):
 
 
 class MandateOrigin(TextChoices):
-    ELECTED = "elected", N_("Elected by the assembly")
+    ELECTED = "elected", N_("Election")
     CO_OPTED = "co_opted", N_("Co-opted")
     BY_RIGHT = "by_right", N_("Ex officio")
 

@@ -197,6 +197,7 @@ class RichTextWriter:
         text_format.setWidth(QTextLength(QTextLength.Type.PercentageLength, 100))
         text_format.setLeftMargin(colours.px(look.left))
         text_format.setRightMargin(colours.px(look.right))
+        text_format.setTopMargin(colours.px(look.top))
         text_format.setBottomMargin(colours.px(10))
         table = self.cursor.insertTable(len(grid.rows), len(grid.right), text_format)
         head = QTextTableCellFormat()

@@ -33,6 +33,7 @@ from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices, SittingMember
 from secretariat.features.meetings.offices.text import (
     describe_list_vote,
+    format_board,
     format_elected_to,
     format_election_statement,
     format_rejected_list,
@@ -96,6 +97,11 @@ def load_election_choices(
     for kind in GOVERNING_KINDS - {body.kind for body in committees}:
         committees.append(Committee(kind=kind, name=_(kind.label), includes_officers=True))
     elects_board = is_board_election_title(title) or (has_board and not is_office_election_title(title))
+    board_ids = {body.id for body in committees if body.kind is CommitteeKind.BOARD}
+    earlier = load_records_by(session, Election.meeting_id, meeting_id)
+    board_item_ids = {row.agenda_item_id for row in earlier if row.is_closed and row.body_id in board_ids}
+    if item_id in board_item_ids or (board_item_ids and not is_board_election_title(title)):
+        elects_board = False  # The bureau follows the board.
     likeliest = CommitteeKind.BOARD if elects_board and meeting.kind in ASSEMBLIES else CommitteeKind.BUREAU
     committees.sort(key=lambda body: (body.kind is not likeliest, body.kind not in GOVERNING_KINDS))
     if meeting.kind is MeetingKind.COMMISSION:
@@ -175,7 +181,9 @@ def load_statement(session: Session, election: Election) -> str:
     body = session.get_one(Committee, election.body_id)
     kind = MeetingKind.BOARD if election.is_by_board else session.get_one(Meeting, election.meeting_id).kind
     is_implied = body.kind is CommitteeKind.BUREAU and all(row.offices or row.title for row, _text in named)
-    voters = format_deciding_committee(kind, "")
+    board_query = select(Committee.name).where(Committee.kind == CommitteeKind.BOARD)
+    board_name = session.scalar(board_query) if kind is MeetingKind.BOARD else None
+    voters = format_board(board_name) if board_name else format_deciding_committee(kind, "")
     elected_to = "" if is_implied else format_elected_to(body.kind, body.name)
     counts = (election.for_count, election.against_count, election.abstention_count)
     if rejected_ids:

@@ -16,6 +16,9 @@ _OFFICE_ELECTION = re.compile(
     r"\b((re)?elections?|elire|designation|nomination|renouvellement|constitution)\b.*"
     r"\b(bureau|(co)?presiden\w+|tresorier\w*|secretaires?|officers|treasurer|secretary)\b"
 )
+_USUAL_BOARD_NAME = re.compile(r"ca|conseil( d.administration)?|board( of directors)?")
+# The article of any other name is unknown.
+_MASCULINE_NAME = re.compile(r"(comite|conseil|college|collectif|directoire|bureau)\b")
 _MEETING_OFFICERS = re.compile(r"\bde (la )?seance|\bbureau de (vote|l.assemblee|l.ag\b)|d.honneur")
 
 
@@ -32,9 +35,20 @@ def is_board_election_title(title: str) -> bool:
     )
 
 
+def format_board(name: str) -> str:
+    """Name the board as the association does, with its article: « le Comité directeur »."""
+    if _USUAL_BOARD_NAME.fullmatch(normalize(name)):
+        return _("the board of directors")
+    if _MASCULINE_NAME.match(normalize(name)):
+        return _("the {board}", board=name)
+    return _("the group “{name}”", name=name)
+
+
 def format_elected_to(kind: CommitteeKind, name: str) -> str:
-    if kind is CommitteeKind.BOARD:
+    if kind is CommitteeKind.BOARD and _USUAL_BOARD_NAME.fullmatch(normalize(name)):
         return _("to the board of directors")
+    if kind is CommitteeKind.BOARD and _MASCULINE_NAME.match(normalize(name)):
+        return _("to the {board}", board=name)
     if kind is CommitteeKind.BUREAU:
         return _("to the executive committee")
     return _("to the group “{name}”", name=name)

@@ -11,13 +11,12 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QCheckBox, QComboBox, QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QSizePolicy, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.features.committees.rules import (
-    PROTOCOL_ORDER,
     CommitteeKind,
     MandateFunction,
     format_offices_title,
@@ -28,6 +27,7 @@ from secretariat.features.committees.ui.shared.person_field import OfficerField
 from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices, SittingMember
+from secretariat.features.meetings.ui.election_fields import EnterKeyFilter, OfficeField, SegmentedField
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
@@ -38,12 +38,14 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.members.rules import Gender
 from secretariat.ui.actions import act
+from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 _SPARE_LINES = 24
+_MEMBER_LINES_IN_VIEW = 3
 _ROUNDS = (0, 1)
 _MAIN_OFFICES = (MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY)
 _BALLOT_LABELS = dict(
@@ -63,28 +65,6 @@ class _Result(enum.StrEnum):
     LEAVES = "leaves"
 
 
-class _OfficeField(QComboBox):
-    """Choose a usual office, or type another one."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.setEditable(True)
-        self.setInsertPolicy(QComboBox.InsertPolicy.NoInsert)
-        self.addItem("")
-        self.addItems(
-            [format_offices_title([office], "") for office in PROTOCOL_ORDER if office is not MandateFunction.LEADER]
-        )
-
-    def value(self) -> str:
-        return self.currentText().strip()
-
-    def set_value(self, value: str | None) -> None:
-        self.setEditText(value or "")
-
-    def wheelEvent(self, event: Any) -> None:
-        event.ignore()  # The wheel scrolls the form.
-
-
 def open_election_dialog(
     owner: QWidget,
     meeting_id: int,
@@ -102,7 +82,7 @@ def open_election_dialog(
         subtitle = choices.title
         if choices.election and ListVote.from_json(choices.election.stated).rejected_ids:
             subtitle = _("The list does not have the required majority: nobody is elected.")
-        dialog = FactDialog(context, owner, _("Election"), subtitle, height=640, width=880)
+        dialog = FactDialog(context, owner, _("Election"), subtitle, height=640, width=1040)
         form = _ElectionForm(dialog.form, choices, context.today)
         if add_actions is not None and not form.is_counted:
             add_actions(dialog)
@@ -111,9 +91,10 @@ def open_election_dialog(
             dialog.add_secondary_action(_("Remove this election"), remove)
         draft_name = f"election result:{meeting_id}:{election_id or 0}:{item_id or 0}"
         dialog.open_with(
-            draft_name, form.initial_values, partial(form.build_command, spot), service.type_up_election, "person_0"
+            draft_name, form.initial_values, partial(form.build_command, spot), service.type_up_election, "body_id"
         )
         form.show_fields()
+        form.focus_first_line()
 
     act(
         context, lambda _progress: service.election_choices(meeting_id, item_id, election_id), on_done=show, owner=owner
@@ -133,9 +114,12 @@ class _ElectionForm:
         self._candidates = [row for row in candidates if keeps_seat(row) or not self.is_counted]
         self._members = {f"of_{row.person_id}": row for body in reversed(choices.bodies) for row in body.members}
         self._people: dict[str, OfficerField] = {}
-        self._least_lines = 1
-        self.initial_values: dict[str, Any] = {"body_id": choices.bodies[0].key}
-        form.add("body_id", _("Elected to"), ComboField([(body.key, body.name) for body in choices.bodies]))
+        self._shown_body = choices.bodies[0]
+        self.initial_values: dict[str, Any] = {"body_id": self._shown_body.key}
+        self._add_body_fields()
+        self._reelect_button = button(_("All re-elected"), on=self._reelect_all)
+        self._reelect_button.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
+        form.add_widget(self._reelect_button)
         for line, member in self._members.items():
             self._add_member(line, member)
         for index in range(len(self._candidates) + _SPARE_LINES):
@@ -143,23 +127,93 @@ class _ElectionForm:
         self._add_vote_fields(today)
         if election is not None:
             self._load_election(election)
-        elif choices.bodies[0].kind is CommitteeKind.BUREAU and not choices.bodies[0].members:
-            self._least_lines = len(_MAIN_OFFICES)
-            self.initial_values |= {f"office_{index}": _(office.label) for index, office in enumerate(_MAIN_OFFICES)}
-        form.changed.connect(lambda _key: self.show_fields())
+        if election is None or not election.is_closed:
+            self.initial_values["is_by_board"] = None if self._must_ask_voters(self._shown_body) else False
+        self.initial_values |= {f"office_{line}": office for line, office in self._propose_offices(self._shown_body)}
+        form.changed.connect(lambda key: self._follow_body() if key == "body_id" else self.show_fields())
+
+    def _add_body_fields(self) -> None:
+        bodies = self._choices.bodies
+        options = [(body.key, body.name) for body in bodies]
+        self._form.add(
+            "body_id", _("Elected to"), ComboField(options) if len(options) > 2 else SegmentedField(options), 6
+        )
+        board_name = next(body.name for body in bodies if body.kind is CommitteeKind.BOARD)
+        voters = SegmentedField([(None, ""), (False, _("General assembly")), (True, board_name)])
+        self._form.add("is_by_board", _("Elected by"), voters, 6, missing=_("Choose who elected these people."))
+
+    def _must_ask_voters(self, body: ElectableBody) -> bool:
+        """Return whether the board is as likely as the assembly to have elected a body."""
+        return self._choices.is_assembly and self._choices.has_board and body.kind is CommitteeKind.BUREAU
+
+    def _propose_offices(self, body: ElectableBody) -> list[tuple[str, str]]:
+        """Return the (line, office) pairs with which the election of a first bureau starts."""
+        if self._candidates or body.members or body.kind is not CommitteeKind.BUREAU:
+            return []
+        return [(str(index), _(office.label)) for index, office in enumerate(_MAIN_OFFICES)]
+
+    def _set_value(self, key: str, value: object) -> None:
+        set_control_value(self._form.fields[key].control, value)
+
+    def _follow_body(self) -> None:
+        """Replace what was proposed for the previous body."""
+        body = self._get_body()
+        if body is self._shown_body:
+            return
+        for line, office in self._propose_offices(self._shown_body):
+            if self._form.value(f"office_{line}") == office:
+                self._set_value(f"office_{line}", "")
+        for line, office in self._propose_offices(body):
+            if not self._people[line].text() and not self._form.value(f"office_{line}"):
+                self._set_value(f"office_{line}", office)
+        if not self._form.value("is_by_board"):
+            self._set_value("is_by_board", None if self._must_ask_voters(body) else False)
+            self._form.fields["is_by_board"].set_state("")
+        self.show_fields()
+
+    def _reelect_all(self) -> None:
+        """Re-elect the people in office, except those for whom something else was chosen."""
+        for line in self._list_member_lines():
+            key = f"result_{line}"
+            if self._form.value(key) is _Result.STAYS:
+                self._set_value(key, _Result.ELECTED)
+                self._form.validate(key)
+                self._form.changed.emit(key)
+
+    def focus_first_line(self) -> None:
+        """Focus the first candidate, unless that would scroll the people in office out of view."""
+        lines = self._list_member_lines()
+        key = f"result_{lines[0]}" if len(lines) > _MEMBER_LINES_IN_VIEW else "person_0"
+        self._form.focus(key)
+
+    def _focus_next_line(self, line: str, column: str) -> None:
+        """Go down a column, whose key has ``{}`` for the line; go to the name if it is empty, and last to the vote."""
+        form = self._form
+        if not form.validate(column.format(line)):
+            return
+        lines = [*self._list_member_lines(), *self._people]
+        keys = [
+            column.format(later) if form.value(f"person_{later}") else f"person_{later}"
+            for later in lines[lines.index(line) + 1 :]
+        ]
+        keys += ["for_count", "college_0_for_count", "is_accepted"]
+        form.focus(next(key for key in keys if key in form.fields and not form.fields[key].isHidden()))
+
+    def _move_down_on_enter(self, line: str, column: str) -> None:
+        EnterKeyFilter(self._form.fields[column.format(line)].control, partial(self._focus_next_line, line, column))
 
     def _add_member(self, line: str, member: SittingMember) -> None:
         name = QLineEdit(member.name)
         name.setReadOnly(True)
         name.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        self._form.add(f"person_{line}", _("In office"), name, 4)
+        self._form.add(f"person_{line}", _("In office"), name, 3)
         results = [
             (_Result.STAYS, _("Term over") if member.is_expired else _("Stays on")),
             (_Result.ELECTED, _("Re-elected")),
             (_Result.LEAVES, _("Steps down")),
         ]
         if member.is_undated:
-            results.append((_Result.NEWCOMER, _("Elected for the first time")))
+            results.append((_Result.NEWCOMER, _("First election")))
         self._add_result_fields(line, results)
         self.initial_values[f"office_{line}"] = member.title
 
@@ -168,16 +222,19 @@ class _ElectionForm:
         field.set_choices(self._choices.people)
         field.textChanged.connect(lambda _text: self.show_fields())
         self._people[line] = field
-        self._form.add(f"person_{line}", _("Candidate"), field, 4, check=field.check)
+        self._form.add(f"person_{line}", _("Candidate"), field, 3, check=field.check)
+        self._move_down_on_enter(line, "person_{}")
         self._add_result_fields(
             line, [(_Result.ELECTED, pgettext("candidate", "Elected")), (_Result.NOT_ELECTED, _("Not elected"))]
         )
 
     def _add_result_fields(self, line: str, results: list[tuple[_Result, str]]) -> None:
-        self._form.add(f"office_{line}", pgettext("mandate", "Function"), _OfficeField(), 3)
-        self._form.add(f"result_{line}", _("Result"), ComboField(results), 3)
+        self._form.add(f"office_{line}", pgettext("mandate", "Function"), OfficeField(), 3)
+        self._form.add(f"result_{line}", _("Result"), SegmentedField(results), 4)
+        self._move_down_on_enter(line, "office_{}")
         for round_, text in zip(_ROUNDS, (_("Votes"), _("2nd round")), strict=True):
             self._form.add(f"votes_{line}_{round_}", text, QLineEdit(), 1)
+            self._move_down_on_enter(line, f"votes_{{}}_{round_}")
 
     def _add_vote_fields(self, today: Callable[[], date]) -> None:
         form = self._form
@@ -198,12 +255,6 @@ class _ElectionForm:
         common_count = len(form.fields)
         form.add("ends_on", _("The mandates end on"), DateEdit(DateTense.COMING, today=today), 4)
         form.add("ends_at_next_assembly", _("End of the mandates"), QCheckBox(_("At the next assembly")), 4)
-        form.add(
-            "is_by_board",
-            _("Elected by"),
-            ComboField([(False, _("The general assembly")), (True, _("The board of directors"))]),
-            4,
-        )
         form.add("seats", _("Seats to fill"), CountEdit(max_digits=3), 4)
         methods = [(None, _("Not specified")), *((method, _(method.label)) for method in VoteProcedure)]
         form.add("method", _("Voting method"), ComboField(methods), 4)
@@ -293,7 +344,9 @@ class _ElectionForm:
         form = self._form
         has_second = form.value("has_second_round")
         filled = max((int(line) + 1 for line, field in self._people.items() if field.text()), default=0)
-        count = max(filled + 1, self._least_lines)
+        body = self._get_body()
+        self._shown_body = body
+        count = max(filled + 1, len(self._propose_offices(body)))
         shown = {"is_accepted", "shows_more", *self._list_vote_keys()}
         for lines in (self._list_member_lines(), list(self._people)[:count]):
             for line in lines:
@@ -303,15 +356,15 @@ class _ElectionForm:
                 shown.update(keys)
                 for key in keys:
                     form.fields[key].title.setVisible(line == lines[0])
-        body = self._get_body()
+        self._reelect_button.setVisible(len(body.members) > 1 and not self.is_counted)
         if form.value("shows_more"):
             shown.update(self._rare_keys, ["body_id"])
         if self._choices.has_board or body.kind is not CommitteeKind.BUREAU or not body.members:
             shown.add("body_id")
         if not has_second:
             shown -= {f"{key}_1" for key in _BALLOT_LABELS}
-        if not self._choices.is_assembly:
-            shown.discard("is_by_board")
+        if self._choices.is_assembly and not self.is_counted:
+            shown.add("is_by_board")
         if self.is_counted:
             shown -= {"body_id", "shows_more", *self._rare_keys}
             shown |= {"ends_on", "ends_at_next_assembly"}

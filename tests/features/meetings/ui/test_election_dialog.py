@@ -5,14 +5,14 @@ from pathlib import Path
 
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QPushButton
 
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.commands import NameOfficers
-from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.committees.commands import NameOfficers, SaveCommittee
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules import AttendanceStatus
@@ -72,9 +72,9 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     QTest.keyClicks(president, "Anne A")
     QTest.keyClick(QApplication.activePopupWidget() or president, Qt.Key.Key_Tab)
     assert president.text() == "Anne Allain"
-    assert fields[f"result_of_{leaving_id}"].control.currentText() == "Reste"
-    fields[f"result_of_{leaving_id}"].control.setCurrentText("Sortant(e)")
-    fields[f"result_of_{treasurer_id}"].control.setCurrentText("Réélu(e)")
+    assert fields[f"result_of_{leaving_id}"].control.value() == "stays"
+    fields[f"result_of_{leaving_id}"].control.choose("leaves")
+    next(child for child in dialog.findChildren(QPushButton) if child.text() == "Tous réélus").click()
     settle(window)
     submit_fact_dialog(lambda: settle(window), office_0="Président", for_count=4, against_count=0, abstention_count=0)
     statement = (
@@ -121,3 +121,39 @@ def test_a_list_is_decided_by_the_weights_of_the_colleges(window: MainWindow, ho
     open_election_dialog(page, meeting_id, election_id=election_id)
     submit_fact_dialog(lambda: settle(window), college_1_for_count=1, college_1_against_count=0)
     assert [mandate.person for mandate in app.committees.mandates()] == ["Yves Briand"]
+
+
+def test_the_bureau_follows_a_renamed_board_and_asks_who_voted(window: MainWindow, home: Path) -> None:
+    app = bootstrap.new_association(home / "club.secretariat", Settings(actor="Catherine Bertin"))
+    create_club(app)
+    add_person(app, "Anne Allain", civility="Madame")
+    board_id = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.BOARD, name="Comité directeur"))
+    held_on = app.today - timedelta(days=11)
+    meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
+    app.close_without_backup()
+    window.open_target(str(home / "club.secretariat"))
+    settle(window)
+    window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
+    settle(window)
+
+    def open_dialog() -> FactDialog:
+        open_election_dialog(window.findChildren(MeetingsPage)[0], meeting_id)
+        settle(window)
+        return next(child for child in window.findChildren(FactDialog) if child.isVisible())
+
+    dialog = open_dialog()
+    fields = dialog.form.fields
+    fields["body_id"].control.choose(str(board_id))
+    QTest.keyClicks(fields["person_0"].control, "Allain")
+    QTest.keyClick(QApplication.activePopupWidget() or fields["person_0"].control, Qt.Key.Key_Return)
+    assert dialog.focusWidget() is fields["person_1"].control
+    submit_fact_dialog(lambda: settle(window))
+    dialog = open_dialog()
+    dialog.form.fields["person_0"].control.setText("Allain")
+    dialog.submit()
+    assert dialog.form.invalid_keys() == ("is_by_board",)
+    submit_fact_dialog(lambda: settle(window), is_by_board=True)
+    assert list(window.context.opened.minutes.election_statements(meeting_id).values()) == [
+        "L’assemblée élit au Comité directeur Mme\u00a0Anne Allain.",
+        "Le Comité directeur élit Mme\u00a0Anne Allain comme présidente.",
+    ]

@@ -159,7 +159,18 @@ def compute_minutes_checks(
     if not is_linked:
         results += _iter_free_text_checks(facts, text) if text else ()
         results = [replace(check, is_required=check.reason[0] in _SIGNING) for check in results]
-    return (*results, _build_check(N_("the text of the minutes"), text, MinutesFixTarget.TEXT))
+    return (*_drop_repeats(results), _build_check(N_("the text of the minutes"), text, MinutesFixTarget.TEXT))
+
+
+def _drop_repeats(checks: Sequence[MinutesCheck]) -> Iterator[MinutesCheck]:
+    """List once what several elections lack: the next election is asked about when the first is complete."""
+    listed: list[Reason] = []
+    for check in checks:
+        if not check.is_met and check.goal in (MinutesFixTarget.MANDATES, MinutesFixTarget.PERSON):
+            if check.reason in listed:
+                continue
+            listed.append(check.reason)
+        yield check
 
 
 _SIGNING = (N_("who chaired"),)
