@@ -118,6 +118,7 @@ def load_election_choices(
         title=election.title if election else title,
         is_assembly=meeting.kind in ASSEMBLIES,
         has_board=has_board,
+        board_elects_officers=meeting.kind in ASSEMBLIES and _was_bureau_elected_by_board(session, meeting.held_on),
         election=election,
         bodies=tuple(
             ElectableBody(
@@ -132,6 +133,19 @@ def load_election_choices(
         colleges=tuple(sorted(load_meeting_college_weights(session, meeting))) if statutes.votes_by_college else (),
         has_casting_vote=statutes.casting_vote,
     )
+
+
+def _was_bureau_elected_by_board(session: Session, day: date) -> bool:
+    """Return whether the board held the last election of the bureau before a date."""
+    query = (
+        select(Election.is_by_board, Meeting.kind)
+        .join(Meeting, Meeting.id == Election.meeting_id)
+        .join(Committee, Committee.id == Election.body_id)
+        .where(Election.is_closed, Committee.kind == CommitteeKind.BUREAU, Meeting.held_on < day)
+        .order_by(Meeting.held_on.desc(), Election.id.desc())
+    )
+    latest = session.execute(query).first()
+    return latest is not None and (latest.is_by_board or latest.kind is MeetingKind.BOARD)
 
 
 def build_election_key(election: Election) -> str:

@@ -41,6 +41,7 @@ class ElectionChoices:
     title: str
     is_assembly: bool
     has_board: bool
+    board_elects_officers: bool
     election: ElectionRow | None
     bodies: tuple[ElectableBody, ...]
     people: tuple[CommitteePersonChoice, ...]

@@ -152,6 +152,13 @@ class _ElectionForm:
             return []
         return [(str(index), _(office.label)) for index, office in enumerate(_MAIN_OFFICES)]
 
+    def _leaves_offices_to_board(self, body: ElectableBody) -> bool:
+        return body.kind is CommitteeKind.BOARD and self._choices.board_elects_officers
+
+    def _propose_title(self, member: SittingMember, body: ElectableBody) -> str:
+        """Return the office held, unless the minutes would then wrongly have the assembly give it."""
+        return "" if self._leaves_offices_to_board(body) else member.title
+
     def _set_value(self, key: str, value: object) -> None:
         set_control_value(self._form.fields[key].control, value)
 
@@ -166,6 +173,9 @@ class _ElectionForm:
         for line, office in self._propose_offices(body):
             if not self._people[line].text() and not self._form.value(f"office_{line}"):
                 self._set_value(f"office_{line}", office)
+        for line, member in self._members.items():
+            if self._form.value(f"office_{line}") == self._propose_title(member, self._shown_body):
+                self._set_value(f"office_{line}", self._propose_title(member, body))
         if not self._form.value("is_by_board"):
             self._set_value("is_by_board", None if self._must_ask_voters(body) else False)
             self._form.fields["is_by_board"].set_state("")
@@ -215,7 +225,7 @@ class _ElectionForm:
         if member.is_undated:
             results.append((_Result.NEWCOMER, _("First election")))
         self._add_result_fields(line, results)
-        self.initial_values[f"office_{line}"] = member.title
+        self.initial_values[f"office_{line}"] = self._propose_title(member, self._shown_body)
 
     def _add_candidate(self, line: str) -> None:
         field = OfficerField()
@@ -415,9 +425,11 @@ class _ElectionForm:
         has_votes = any(count is not None for count in votes)
         offices, title = parse_offices(typed[f"office_{line}"])
         person = typed[f"person_{line}"]
+        keeps_office = not typed[f"office_{line}"] and self._leaves_offices_to_board(self._get_body())
         if member := self._members.get(line):
             person = member
-            if result is _Result.STAYS and (has_votes or (offices, title) != parse_offices(member.title)):
+            changes_office = not keeps_office and (offices, title) != parse_offices(member.title)
+            if result is _Result.STAYS and (has_votes or changes_office):
                 message = N_("Choose “Re-elected” to enter another office or votes.")
                 raise ValidationError({f"result_{line}": UserError(message)})
             if result in (_Result.STAYS, _Result.LEAVES) and not has_votes:
@@ -432,7 +444,7 @@ class _ElectionForm:
             is_elected=result in (_Result.ELECTED, _Result.NEWCOMER),
             offices=offices,
             title=title,
-            replaces_offices=member is not None,
+            replaces_offices=member is not None and not keeps_office,
         )
         if isinstance(person, str):
             return candidate

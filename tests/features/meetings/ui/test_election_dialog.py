@@ -126,7 +126,7 @@ def test_a_list_is_decided_by_the_weights_of_the_colleges(window: MainWindow, ho
 def test_the_bureau_follows_a_renamed_board_and_asks_who_voted(window: MainWindow, home: Path) -> None:
     app = bootstrap.new_association(home / "club.secretariat", Settings(actor="Catherine Bertin"))
     create_club(app)
-    add_person(app, "Anne Allain", civility="Madame")
+    person_id = add_person(app, "Anne Allain", civility="Madame")
     board_id = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.BOARD, name="Comité directeur"))
     held_on = app.today - timedelta(days=11)
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
@@ -157,3 +157,11 @@ def test_the_bureau_follows_a_renamed_board_and_asks_who_voted(window: MainWindo
         "L’assemblée élit au Comité directeur Mme\u00a0Anne Allain.",
         "Le Comité directeur élit Mme\u00a0Anne Allain comme présidente.",
     ]
+    app = window.context.opened
+    held_on += timedelta(days=5)
+    meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
+    open_dialog().form.fields[f"result_of_{person_id}"].control.choose("elected")
+    submit_fact_dialog(lambda: settle(window))
+    (statement,) = app.minutes.election_statements(meeting_id).values()
+    assert statement == "L’assemblée réélit au Comité directeur Mme\u00a0Anne Allain."
+    assert [row.first_name for row in app.committees.officers(None)] == ["Anne"]
