@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from secretariat.pdf.accessibility_tags import PARAGRAPH, StructureMark
@@ -136,6 +136,20 @@ def paragraph(
         )
         for rank, line in enumerate(lines)
     ]
+
+
+def keep_last_lines_with_next(blocks: Sequence[Block], count: int = 4) -> list[Block]:
+    """Keep the last lines with what follows, across blocks, e.g. so that nobody signs an otherwise empty page."""
+    kept: list[Block] = []
+    remaining = count
+    for block in reversed(blocks):
+        strips = list(block.strips)
+        for index in reversed(range(len(strips))):
+            if remaining and not strips[index].is_gap:
+                strips[index] = strips[index]._replace(keeps_with_next=True)
+                remaining -= 1
+        kept.insert(0, replace(block, strips=tuple(strips)))
+    return kept
 
 
 def paginate(blocks: Sequence[Block], *, first_top: float, next_top: float, bottom: float) -> list[list[BlockSlice]]:

@@ -14,7 +14,7 @@ from secretariat.features.committees.rows import OfficerRow, OfficersDiff
 from secretariat.features.committees.rules import compute_declaration_deadline
 from secretariat.pdf.accessibility_tags import CHAPTER
 from secretariat.pdf.atomic_file_output import Target
-from secretariat.pdf.block_layout import Block, Strip, gap, paragraph
+from secretariat.pdf.block_layout import Block, Strip, gap, keep_last_lines_with_next, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
@@ -74,7 +74,7 @@ def write_officers(
         for text in document.closing:
             ending += paragraph(text, wide=wide, size=9.5, keeps_with_next=True)
         ending += build_signature_strips(pdf, document.signatories, signing_height=18.0)
-        blocks.append(Block(tuple(ending)))
+        blocks = [*keep_last_lines_with_next(blocks, 2), Block(tuple(ending))]
         return write_block_pages(pdf, head, document.title, blocks, progress=progress)
 
 

@@ -406,8 +406,7 @@ def test_a_shared_rule_is_stated_once_and_an_unknown_way_of_voting_never() -> No
         2,  # in the agenda and as a heading
     ]
     assert "sont votées" not in text
-    assert ("## 2." in text, "Également à l’ordre du jour : 2. Divers." in text) == (False, True)
-    assert "## Autres points\n\nÉgalement" in text
+    assert "## 2. Divers" in text
 
 
 def test_a_sitting_that_passes_midnight_is_closed_on_its_day() -> None:

@@ -147,6 +147,8 @@ def _build_steps(tasks: PostMeetingTasks, *, has_forms: bool) -> list[str]:
             steps.append(_("By post, declare the officers on Cerfa form no. 13971."))
         if tasks.amending:
             steps.append(_("By post, declare a change to the statutes on Cerfa form no. 13972."))
+        if tasks.moves_head_office:
+            steps.append(_("By post, declare the new registered office on Cerfa form no. 13972."))
     return [*steps, _("Keep the receipt and record the declaration in the program.")]
 
 

@@ -113,6 +113,7 @@ class PostMeetingTasks:
 
     incoming_count: int
     has_other_officers: bool
+    moves_head_office: bool
     amending: tuple[int, ...]
     articles: tuple[str, ...]
     deadline: DeclarationDeadline | None

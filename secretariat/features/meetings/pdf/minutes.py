@@ -6,13 +6,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
 
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.progress import Progress
 from secretariat.features.meetings.minutes.rules.fact_placeholders import split_annexes
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.pdf.accessibility_tags import CHAPTER, FIRST_ITEM, ITEM_BODY, NEXT_ITEM
 from secretariat.pdf.atomic_file_output import Target
-from secretariat.pdf.block_layout import Block, PlacedText, Strip, gap, paragraph
+from secretariat.pdf.block_layout import Block, PlacedText, Strip, gap, keep_last_lines_with_next, paragraph
 from secretariat.pdf.docx_writer import WordColumns, WordDocument, write_docx
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
@@ -25,7 +25,6 @@ from secretariat.pdf.writer import create_pdf
 from secretariat.pdf.xmp_and_embedded_files import EmbeddedFile
 
 _LABEL_WIDTH = 42.0
-_KEPT_LINES = 4
 
 
 class AttendeeGroup(Enum):
@@ -100,8 +99,9 @@ def write_minutes(
         start, names = (start + names, []) if minutes.facts else (start, names)
         ending = build_signature_strips(pdf, minutes.signatories, signing_height=22.0)
         body, annexes = map(lay_out_markdown, split_annexes(minutes.body))
+        body = [_keep_results_with_resolutions(block) for block in body]
         if ending and body:
-            body = _keep_with_signatures(body)
+            body = keep_last_lines_with_next(body)
             ending = [*(strip._replace(keeps_with_next=True) for strip in ending[:-1]), ending[-1]]
         blocks = [Block(tuple(start)), *body, Block(tuple(ending)), *annexes, *([Block(tuple(names))] if names else ())]
         return write_block_pages(
@@ -135,18 +135,15 @@ def write_minutes_docx(target: Target, minutes: MinutesContent) -> None:
     write_docx(target, document)
 
 
-def _keep_with_signatures(blocks: Sequence[Block]) -> list[Block]:
-    """Keep the last lines with the signatures, across paragraphs, so that nobody signs a page with only a date."""
-    kept: list[Block] = []
-    remaining = _KEPT_LINES
-    for block in reversed(blocks):
-        strips = list(block.strips)
-        for index in reversed(range(len(strips))):
-            if remaining and not strips[index].is_gap:
-                strips[index] = strips[index]._replace(keeps_with_next=True)
-                remaining -= 1
-        kept.insert(0, replace(block, strips=tuple(strips)))
-    return kept
+def _keep_results_with_resolutions(block: Block) -> Block:
+    """Keep the outcome of a vote with the lines above it: alone, a rejected text reads as a decision."""
+    outcomes = {(Face.SEMIBOLD, pgettext("resolution", "adopted")), (Face.SEMIBOLD, pgettext("resolution", "rejected"))}
+    kept = Block(())
+    for strip in block.strips:
+        if any((face, words.strip()) in outcomes for text in strip.texts for face, words in text.line):
+            (kept,) = keep_last_lines_with_next([kept], 2)
+        kept = Block((*kept.strips, strip))
+    return replace(block, strips=kept.strips)
 
 
 def _lay_out_facts(facts: Sequence[tuple[str, str]]) -> list[Strip]:

@@ -29,6 +29,7 @@ class AgendaSubject(TextChoices):
     RATIFICATION = "ratification", N_("Ratification of a co-option")
     ELECTION = "election", N_("Election")
     BY_LAWS = "by_laws", N_("Internal rules")
+    HEAD_OFFICE = "head_office", N_("Move of the registered office")
     STATUTES = "statutes", N_("Changes of the statutes")
     DISSOLUTION = "dissolution", N_("Dissolution or merger")
     FORMALITIES = "formalities", N_("Powers for formalities")
@@ -65,6 +66,10 @@ _TITLE_PATTERNS = (
     ),
     (AgendaSubject.DISSOLUTION, r"dissolution|fusion|merger"),
     (AgendaSubject.STATUTES, r"statuts|modifications? statutaires?|statutes"),
+    (
+        AgendaSubject.HEAD_OFFICE,
+        r"(transfert|changement|modification|demenagement|adresse) d[eu] siege|nouveau siege social|registered office",
+    ),
     (AgendaSubject.BY_LAWS, r"reglement interieur|internal rules"),
     (AgendaSubject.ACCOUNTS, r"comptes(?!.rendus)|(bilan|rapport) financier|accounts"),
     (AgendaSubject.DISCHARGE, r"quitus|discharge"),
@@ -95,6 +100,7 @@ _TEXTS = {
         "{body} gives all powers to the bearer of a copy or an extract of the minutes to carry out the formalities."
     ),
 }
+_BOTH_REPORTS_TEXT = N_("{body}, having heard the president’s and activity report, approves it.")
 # Agendas created by earlier versions still hold this text.
 _FORMER_TEXT = N_("{body} sets the dues according to the scale that was presented to it.")
 _COMMITTEE_LABELS = {
@@ -120,11 +126,19 @@ def get_default_ballot(subject: AgendaSubject, otherwise: Ballot, *, elections_a
     return Ballot.NONE if subject is AgendaSubject.QUESTIONS else otherwise
 
 
-def get_standard_resolution_text(subject: AgendaSubject, kind: MeetingKind) -> str:
+def names_both_reports(title: str) -> bool:
+    """Return whether a title names the president's report together with the activity report."""
+    folded = normalize(title)
+    return "activit" in folded and ("moral" in folded or "president's" in folded)
+
+
+def get_standard_resolution_text(subject: AgendaSubject, kind: MeetingKind, title: str = "") -> str:
     """Return the usual resolution text for a subject and kind of meeting; empty if there is none.
 
     A dissolution has none, because it must name a liquidator and the recipient of the assets.
     """
+    if subject in (AgendaSubject.REPORT, AgendaSubject.ACTIVITY) and names_both_reports(title):
+        return _(_BOTH_REPORTS_TEXT, body=_(_COMMITTEE_LABELS[kind]))
     return _(_TEXTS[subject], body=_(_COMMITTEE_LABELS[kind])) if subject in _TEXTS else ""
 
 
@@ -136,7 +150,7 @@ def omit_standard_text(details: str) -> str:
     is_standard = details and any(
         details == _(text, body=_(body))
         for body in set(_COMMITTEE_LABELS.values())
-        for text in (*_TEXTS.values(), _FORMER_TEXT)
+        for text in (*_TEXTS.values(), _BOTH_REPORTS_TEXT, _FORMER_TEXT)
     )
     return "" if is_standard else details
 

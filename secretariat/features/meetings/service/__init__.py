@@ -252,7 +252,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
                 return meeting.id
             meeting = add_meeting(unit, command, title=title, body_id=body_id)
             if command.with_typical_agenda:
-                create_default_agenda(unit, meeting)
+                create_default_agenda(unit, meeting, self._today(unit))
             return meeting.id
 
     def remove_meeting(self, meeting_id: int, version: int | None = None) -> None:

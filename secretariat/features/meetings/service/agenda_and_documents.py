@@ -23,7 +23,9 @@ from secretariat.features.meetings.queries.applicable_statutes import load_statu
 from secretariat.features.meetings.rules import AssemblyPart, Ballot, DocumentState, MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
     AgendaSubject,
+    get_standard_resolution_text,
     guess_subject,
+    names_both_reports,
     omit_standard_text,
 )
 from secretariat.features.meetings.service.base_and_state_checks import (
@@ -158,6 +160,8 @@ def _change_item(
         # Until the day, a corrected convocation can still announce the new subject.
         if title != item.title and meeting.held_on <= today:
             values["is_late"] = item.is_late or _is_agenda_announced(unit.session, meeting, today)
+    elif details and not omit_standard_text(details) and names_both_reports(title) != names_both_reports(item.title):
+        details = get_standard_resolution_text(subject, meeting.kind, title)
     if details != item.details and meeting.state is MeetingState.OPEN:
         _check_text_not_voted(unit.session, item)
     unit.save(MeetingAgendaItem, item.id, command, details=details, **values)
@@ -167,6 +171,8 @@ def _change_item(
 def _ask_for_subject(item: MeetingAgendaItem, title: str) -> AgendaSubject:
     """Return the subject of a renamed item, asking the user if the new title suggests another one."""
     suggested = guess_subject(title)
+    if suggested is AgendaSubject.REPORT and names_both_reports(item.title) and not names_both_reports(title):
+        return suggested
     if suggested in (item.subject, guess_subject(item.title)):
         return item.subject
     answers = [(suggested, _("Change the type")), (item.subject, _("Keep the type"))]

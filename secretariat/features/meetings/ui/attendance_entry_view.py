@@ -236,6 +236,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._spelling = TypedNameDetector(self._is_name_or_code_prefix, self)
         self._spelling.spelled.connect(self._start_search)
         self.table.typed.connect(self._on_letter_typed)
+        self.holder.returnPressed.connect(self._record_typed_holder)
         self.guest.returnPressed.connect(self._add_guest)
 
     def open_meeting(self, detail: MeetingDetail) -> None:
@@ -289,6 +290,11 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self.proxy_strip.set_result("warn", "")
             return
         self.proxy_strip.show_proxy(giver.name, giver.proxy, giver.represented_by)
+
+    def _record_typed_holder(self) -> None:
+        """Give the selection's proxy to the typed holder, and leave the field so that Enter cannot repeat it."""
+        self.table.setFocus()
+        self.mark_selected(AttendanceStatus.REPRESENTED)
 
     def _find_holder(self) -> MeetingAttendanceRow | None:
         """Return the only person whom the holder field names, or None."""

@@ -104,6 +104,17 @@ def load_meeting_overview(app: Application, meeting_id: int) -> MeetingOverviewD
     )
 
 
+def _starts_with_attendance(detail: MeetingDetail) -> bool:
+    """Return whether a past assembly, not run live, has neither minutes nor results yet."""
+    return (
+        detail.kind in ASSEMBLIES
+        and detail.held_on < detail.today
+        and detail.state in (MeetingState.DRAFT, MeetingState.CONVENED)
+        and detail.minutes_state is MinutesState.NONE
+        and not detail.has_results
+    )
+
+
 _MIN_DETAIL_WIDTH = 640
 
 
@@ -418,15 +429,23 @@ class MeetingsPage(Page, ScanHandler):
             self.right.setCurrentWidget(self.attendance)
         elif step is MeetingStep.DECISIONS:
             self.context.go_to(DecisionsRoute(meeting_id=detail.id))
+        elif _starts_with_attendance(detail) and self.app.store.can_write(Permission.SECRETARIAT):
+            self.go_to_step(MeetingStep.ATTEND)
         else:
-            self.minutes.open_meeting(detail)
-            self.right.setCurrentWidget(self.minutes)
-            self.minutes.take_focus()
+            self._open_minutes(detail)
+
+    def _open_minutes(self, detail: MeetingDetail) -> None:
+        self.minutes.open_meeting(detail)
+        self.right.setCurrentWidget(self.minutes)
+        self.minutes.take_focus()
 
     def _write_minutes(self) -> None:
         """Open the minutes of the meeting shown, and begin them if they are empty."""
-        self.go_to_step(MeetingStep.MINUTES)
-        if self.view.detail is not None and self.view.detail.minutes_state is MinutesState.NONE:
+        detail = self.view.detail
+        if detail is None or detail.has_short_minutes or detail.minutes_state is not MinutesState.NONE:
+            self.go_to_step(MeetingStep.MINUTES)
+        else:
+            self._open_minutes(detail)
             self.minutes.begin_writing()
 
     def show_meeting(self) -> None:

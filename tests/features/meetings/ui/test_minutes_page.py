@@ -189,6 +189,33 @@ def test_a_rewording_is_flagged_when_its_facts_change_and_is_signed_once_kept(
     assert ("Bravo." in text, "Le quorum est atteint : 17" in text) == (True, True)
 
 
+def test_a_result_cannot_be_changed_in_the_text_alone(
+    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
+) -> None:
+    before = editor_text(view)
+    view.text.setFocus()
+    view.text.scroll_to(view.text.document().find("15 voix pour"))
+    hands.type("12")
+    assert editor_text(view) == before
+    assert [offer.text for offer in view.actions_.suggestions.list.suggestions] == ["Corriger ce résultat"]
+    view.text.insertPlainText("12 voix pour")
+    hands.wait(600)
+    (check,) = [check for check in app.minutes.checks(meeting) if check.goal is MinutesFixTarget.ALTERED_RESULT]
+    assert check.is_required
+    view.guide.open_fix(check)
+    hands.wait(600)
+    assert editor_text(view) == before
+
+
+def test_a_completed_name_replaces_its_typed_first_name(
+    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
+) -> None:
+    write_below(view, hands, HUGO, "Selon Hugo Delm")
+    hands.press("Return")
+    hands.wait(600)
+    assert re.fullmatch(r"Selon \*\*\S+\sDelmas\*\*.*", typed(app, meeting)[0])
+
+
 def test_a_draft_is_sent_for_review_with_its_pdf(
     view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
 ) -> None:
@@ -454,7 +481,7 @@ def test_signed_minutes_are_plain_text_look_the_same_and_are_written_again_once_
     assert "{{" not in app.meetings.minutes(meeting).body
     assert (view.text.isReadOnly(), view.missing.isVisible()) == (True, False)
     assert re.fullmatch(rf"{re.escape(before)} Fait à Clermont-Ferrand, le \d+ juin 2027\.", editor_text(view))
-    app.undo()
+    app.minute_book.correct(meeting)
     settle()
     scroll_to_text(view, "au vote.")
     hands.press("Right", "End")

@@ -70,8 +70,8 @@ MINUTES = (
     "Résolution adoptée par 10 voix pour, une contre et 2 abstentions.",
     "M. Tom Delorme rejoint la séance à distance à 10 h 31.",
     "Conseil d’administration : les candidats sont soumis ensemble à un seul vote.",
-    "Candidats : Mme Léa Roux, M. Hugo Perrin, Mme Inès Garnier, M. Noé Blanchard, Mme Zoé Marchal, M. Élie Tessier,"
-    " Mme Maud Colin, M. Yanis Ferrand et Mme Alice Vidal.",
+    "Candidats : M. Noé Blanchard, Mme Maud Colin, M. Yanis Ferrand, Mme Inès Garnier, Mme Zoé Marchal,"
+    " M. Hugo Perrin, Mme Léa Roux, M. Élie Tessier et Mme Alice Vidal.",
     "Le quorum reste atteint : 14 présents ou représentés sur 17, pour 9 requis.",
     "Les neuf candidats sont élus ensemble par 12 voix pour, une contre et une abstention.",
     "Les mandats prennent fin le 20 mars 2029.",  # two years

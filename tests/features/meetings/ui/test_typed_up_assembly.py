@@ -14,9 +14,9 @@ from PySide6.QtTest import QTest
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.routes import NewMeetingRoute
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules import AttendanceStatus, Ballot
 from secretariat.features.meetings.ui.labels_and_status_pills import build_meeting_steps, format_short_title
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
@@ -29,7 +29,7 @@ from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.minutes_editor_steps import editor_text, name_officers, scroll_to_text, submit_fact_dialog
-from tests.helpers.ui.signing_steps import dialog
+from tests.helpers.ui.signing_steps import dialog, visible_text
 from tests.helpers.ui.windows import settle
 
 FIRST_NAMES = ("Anne", "Bruno")
@@ -107,7 +107,7 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     tick_attendance(page, wait)
     view, meeting = page.minutes, page.view.detail
     assert meeting is not None
-    assert editor_text(view).count("Cliquez pour saisir le résultat") == len(meeting.agenda) - 1
+    assert editor_text(view).count("Cliquez pour saisir le résultat") == len(meeting.agenda)
     name_officers(view, wait, "Anne Allain", "")
     first, second, *_others = (item for item in meeting.agenda if item.ballot != "none")
     election = next(item for item in meeting.agenda if item.subject == "election")
@@ -250,3 +250,42 @@ def test_a_void_proxy_is_flagged_and_an_adjournment_offers_the_second_convocatio
     settle(club)
     (second,) = club.findChildren(SecondMeetingDialog)
     second.reject()
+
+
+def test_texts_follow_their_titles_and_a_move_is_to_be_declared(club: MainWindow) -> None:
+    def wait() -> None:
+        settle(club)
+
+    app = club.context.opened
+    page = create_past_assembly(club)
+    meeting = page.view.detail
+    assert meeting is not None
+    page.go_to_step("minutes")
+    assert page.attendance.isVisible()
+    page.attendance.tick_all.click()
+    wait()
+    page.attendance.next_button.click()
+    wait()
+    view = page.minutes
+    assert "Questions diverses" not in editor_text(view)
+    name_officers(view, wait, "Anne Allain", "")
+    report, *others = meeting.agenda
+    assert "rapport moral et d’activité" in report.details
+    for item in others:
+        app.minutes.remove_topic(item.id)
+    wait()
+    view.text.go_to_fact(f"item {report.id}")
+    view.actions_.correct_current_fact()
+    submit_fact_dialog(wait, title="Rapport moral")
+    for title, details in (("Quitus", ""), ("Changement de l'adresse du siège social", "Le siège passe à Lyon.")):
+        app.minutes.write_topic(SaveAgendaItem(meeting_id=meeting.id, title=title, details=details, ballot=Ballot.OPEN))
+    wait()
+    for _vote in range(3):
+        view.missing.item_selected.emit([check.is_required for check in view.guide.missing].index(True))
+        submit_fact_dialog(wait, is_unanimous=True)
+    assert re.search("entendu le rapport moral, .*donne quitus", editor_text(view))
+    view.workflow.finish()
+    wait()
+    dialog(FinishDialog).submit_button.click()
+    wait()
+    assert "le nouveau siège" in visible_text(view.signed)

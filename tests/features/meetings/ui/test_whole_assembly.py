@@ -73,7 +73,7 @@ FACTS = (
     "Convocation de la présidente envoyée le 20 mai 2027 par e-mail, par courrier et en main propre.",
     "Lieu : Amphi Cassin, Clermont-Ferrand.",
     "La séance est présidée par Mme Claire Aubert-Aubert. M. Basile Bonneau-Aubert assure le secrétariat de séance.",
-    "Également à l’ordre du jour : 12. Questions diverses.",
+    "12. Questions diverses",
     # attendance, pouvoirs and quorum
     "110 membres présents en salle, 10 à distance, 8 représentés et 52 absents",
     "Abeille Data (M. Basile Bonneau-Aubert) détient les pouvoirs de Nacre Études (Mme Édith Aubert-Évrard) et de Nacre"

@@ -32,6 +32,7 @@ from secretariat.features.meetings.voting.rules.enums import ResolutionState
 
 _DECLARABLE_SUBJECTS = (
     AgendaSubject.STATUTES,
+    AgendaSubject.HEAD_OFFICE,
     AgendaSubject.ELECTION,
     AgendaSubject.RATIFICATION,
     AgendaSubject.DISSOLUTION,
@@ -83,14 +84,17 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
     day, facts = meeting.held_on, load_meeting_facts(session, meeting, now=now, today=today)
     change = load_officers_change(session, day - timedelta(days=1), day)
     amending = load_adopted_resolutions(session, meeting, AgendaSubject.STATUTES) if meeting.kind in ASSEMBLIES else []
+    moves_head_office = bool(load_adopted_resolutions(session, meeting, AgendaSubject.HEAD_OFFICE))
     must_declare = (
-        bool(amending or load_adopted_resolutions(session, meeting, AgendaSubject.DISSOLUTION)) or not change.is_empty
+        bool(amending or moves_head_office or load_adopted_resolutions(session, meeting, AgendaSubject.DISSOLUTION))
+        or not change.is_empty
     )
     declared_on = select(func.min(Declaration.declared_on)).where(Declaration.changed_on >= day)
     mandates = select(func.count(Candidate.mandate_id)).join(Election).where(Election.meeting_id == meeting.id)
     return PostMeetingTasks(
         incoming_count=len(change.incoming),
         has_other_officers=not change.is_empty,
+        moves_head_office=moves_head_office,
         amending=tuple(resolution.number for resolution in amending),
         articles=_find_outdated_articles(session, amending, day),
         deadline=compute_declaration_deadline(day, association_queries.load_association_detail(session).territory)

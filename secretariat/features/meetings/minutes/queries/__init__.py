@@ -545,7 +545,7 @@ def _load_check_context(session: Session, meeting: Meeting, today: date) -> comp
     for resolution in load_resolutions(session, meeting.id):
         item = resolution.item
         if item is not None:
-            texts[resolution.id] = item.details or get_standard_resolution_text(item.subject, meeting.kind)
+            texts[resolution.id] = item.details or get_standard_resolution_text(item.subject, meeting.kind, item.title)
         if meeting.kind in ASSEMBLIES:
             subjects[resolution.id] = item.subject if item else AgendaSubject.OTHER
     unfit = {id_: _load_ineligible_winners(session, meeting, id_, today) for id_ in committees}

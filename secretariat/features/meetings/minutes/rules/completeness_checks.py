@@ -33,6 +33,7 @@ from secretariat.features.meetings.minutes.rules.minutes_generator import (
     render_minutes,
 )
 from secretariat.features.meetings.minutes.rules.names_and_numbers import format_resolution_ordinal
+from secretariat.features.meetings.minutes.rules.result_wording import alters_result
 from secretariat.features.meetings.rules import CONVOCATION_WAYS, Reason
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
     SPECIAL_RULE_SUBJECTS,
@@ -66,6 +67,7 @@ class MinutesFixTarget(enum.Enum):
     PERSON = enum.auto()
     ANNEX = enum.auto()
     REWORDING = enum.auto()  # keep it, or restore the proposed text
+    ALTERED_RESULT = enum.auto()  # restore the proposed text, then correct the fact
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -127,7 +129,7 @@ def compute_minutes_checks(
     entries = entries or build_minutes_entries(facts)
     text, is_linked = _normalize_for_search(render_minutes(facts, body, entries)), is_linked_to_facts(facts, body)
     results = list(_iter_meeting_checks(facts, text))
-    results += (_build_rewording_check(entry) for entry in apply_rewordings(body, entries) if entry.is_outdated)
+    results += _iter_rewording_checks(apply_rewordings(body, entries))
     if context is not None and facts.notice_warning:
         results.append(_build_notice_check(facts.notice_warning))
     for item in () if facts.has_failed else facts.all_items:
@@ -258,6 +260,22 @@ def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
                 reason=(N_("the voters of resolution {number}"), {"number": vote.number}),
                 hint=_("There are more votes than voters. Correct the figures."),
             )
+
+
+def _iter_rewording_checks(entries: Sequence[MinutesEntry]) -> Iterator[MinutesCheck]:
+    """Block a wording that contradicts a result, on which mandates and declarations rest; flag an outdated one."""
+    for entry in entries:
+        if entry.proposed is not None and alters_result(entry, "\n".join(entry.blocks)):
+            assert isinstance(entry.fact, ResolutionFact | ElectionFact)
+            yield MinutesCheck(
+                reason=(N_("a text that matches the result of “{title}”"), {"title": entry.fact.title}),
+                is_met=False,
+                goal=MinutesFixTarget.ALTERED_RESULT,
+                key=entry.key,
+                hint=_("Your text differs from the recorded result. Restore it, then correct the result if needed."),
+            )
+        elif entry.is_outdated:
+            yield _build_rewording_check(entry)
 
 
 def _build_rewording_check(entry: MinutesEntry) -> MinutesCheck:

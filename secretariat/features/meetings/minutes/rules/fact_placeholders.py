@@ -18,10 +18,9 @@ from dataclasses import dataclass, replace
 from datetime import datetime, time
 from itertools import pairwise
 
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.meetings.minutes.rules.paragraphs import join_paragraphs, split_paragraphs
-from secretariat.features.meetings.text import join_clauses
 
 
 class MinutesEntryKind(enum.StrEnum):
@@ -54,13 +53,6 @@ class MinutesEntryKind(enum.StrEnum):
 _REFERENCE = re.compile(rf"^\{{\{{((?:{'|'.join(MinutesEntryKind)})(?: \w+)*)\}}\}}$", re.MULTILINE)
 _REWORDING = re.compile(r"\n\{\{([0-9a-f]{8})\}\}((?:\n>.*)*)")
 _HEADINGS = (MinutesEntryKind.OPENING, MinutesEntryKind.ITEM, MinutesEntryKind.END)
-_AFTER_ITEM = (
-    MinutesEntryKind.ITEM,
-    MinutesEntryKind.PART,
-    MinutesEntryKind.DECISIONS,
-    MinutesEntryKind.END,
-    MinutesEntryKind.ANNEXES,
-)
 _HEADING_WEIGHT = 1_000
 
 
@@ -245,30 +237,13 @@ def insert_fact_reference(body: str, entries: Sequence[MinutesEntry], key: str, 
 
 
 def expand_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
-    """Replace each reference in the minutes with its entry's text, for printing and signing.
-
-    Agenda items with nothing under their heading are named together under one heading, after the last item.
-    """
+    """Replace each reference in the minutes with its entry's text, for printing and signing."""
     body = sync_fact_references(body, entries)
     entries_by_key = {entry.key: entry for entry in apply_rewordings(body, entries)}
-    parts = [(entries_by_key.get(parse_fact_reference(part)), part) for part in split_paragraphs(body)]
-    parts = [(entry, part) for entry, part in parts if entry is None or entry.blocks]
     output: list[str] = []
-    empty_titles: list[str] = []
-    items_end, is_in_item = 0, False
-    for index, (entry, part) in enumerate(parts):
-        if entry is not None and entry.kind in _AFTER_ITEM:
-            is_in_item = entry.kind is MinutesEntryKind.ITEM
-        printed = entry.printed_paragraphs if entry else [part]
-        is_last = all(other is not None and other.kind in _AFTER_ITEM for other, _part in parts[index + 1 : index + 2])
-        if entry and entry.kind is MinutesEntryKind.ITEM and is_last and len(printed) == 1 and printed[0][0] == "#":
-            empty_titles.append(printed[0].lstrip("# "))
-        else:
-            output += printed
-        items_end = len(output) if is_in_item else items_end
-    if empty_titles:
-        sentence = _("Also on the agenda: {titles}.", titles=join_clauses(empty_titles))
-        output[items_end:items_end] = ["## " + pgettext("agenda", "Other items"), sentence]
+    for part in split_paragraphs(body):
+        entry = entries_by_key.get(parse_fact_reference(part))
+        output += entry.printed_paragraphs if entry else [part]
     return join_paragraphs(output)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -35,6 +36,12 @@ class Speaker:
     def search_words(self) -> tuple[str, ...]:
         """Return the normalised words that match the name, e.g. « aicha », « le », « goff », « legoff »."""
         return tuple(dict.fromkeys((*split_words(self.name), name_key(self.name.partition(" ")[2]))))
+
+    def measure_typed_start(self, text: str) -> int:
+        """Return the length of the start of this name that ends ``text``, such as « Anne » or « Mme Le »."""
+        words = re.findall(r"\w+", f"{self.name} {self.short_name}")
+        match = re.search(rf"\b(?:(?:{'|'.join(words)})[\s’'-]|M\.\s)+$", text)
+        return len(match[0]) if match else 0
 
     def get_mode_at(self, at: datetime | None) -> ParticipationMode | None:
         """Return how the person attended at an instant (any time for None), or None if absent."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import timedelta
+from datetime import date, timedelta
 from pathlib import Path
 
 from sqlalchemy import select
@@ -16,7 +16,7 @@ from secretariat.core.locale_formatting import format_date, format_long_date
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.association.rules import MeetingKind
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.queries import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
@@ -355,7 +355,7 @@ class MeetingPlanningService(BaseService):
             return create_second_meeting(unit, first, reference, command.held_on, command.starts or first.starts).id
 
 
-def create_default_agenda(unit: WriteUnit, meeting: Meeting) -> None:
+def create_default_agenda(unit: WriteUnit, meeting: Meeting, today: date) -> None:
     """Give a new meeting the default agenda of its kind, plus the items left by earlier meetings."""
     unit.session.flush()
     association = association_queries.load_association_detail(unit.session)
@@ -363,6 +363,9 @@ def create_default_agenda(unit: WriteUnit, meeting: Meeting) -> None:
     suggestions = load_agenda_suggestions(unit.session, meeting)
     is_club = not association.member_kind.has_organisations
     default_items = list((CLUB_AGENDAS if is_club else DEFAULT_AGENDAS)[meeting.kind])
+    if meeting.kind in ASSEMBLIES and meeting.held_on < today:
+        # An item without a vote asks for nothing, so it would reach the minutes without anyone confirming it.
+        default_items = [item for item in default_items if item.ballot is not Ballot.NONE]
     is_first = not any(suggestion.kind is AgendaSuggestionKind.APPROVAL for suggestion in suggestions)
     if (
         is_first
@@ -379,7 +382,7 @@ def create_default_agenda(unit: WriteUnit, meeting: Meeting) -> None:
                 meeting_id=meeting.id,
                 position=position,
                 title=_(item.title, **years),
-                details=get_standard_resolution_text(item.subject, meeting.kind),
+                details=get_standard_resolution_text(item.subject, meeting.kind, _(item.title, **years)),
                 ballot=get_default_ballot(item.subject, item.ballot, elections_are_secret=is_secret),
                 subject=item.subject,
                 part=item.part,

@@ -379,11 +379,13 @@ class ProxiesView(MeetingSubview, ScanHandler):
 
     @needs(Permission.SECRETARIAT)
     def _record(self) -> None:
+        self._accept_sole_matches()
         if self._giver is None:
             self._show_status("warn", _("Choose the member who gives the proxy."))
             self.giver.field.setFocus()
             return
-        if self._holder is None and self.holder.field.text().strip() and not self._resolve_holder():
+        if self._holder is None and self.holder.field.text().strip():
+            self._ask_for_holder()
             return
         try:
             command = RecordProxy(
@@ -405,20 +407,21 @@ class ProxiesView(MeetingSubview, ScanHandler):
             return None
         return datetime.combine(day, time.min, ZoneInfo(self._detail.time_zone))
 
-    def _resolve_holder(self) -> bool:
-        """Select the only holder matching the text, or warn and return False.
+    def _accept_sole_matches(self) -> None:
+        """Choose the giver and the holder whose typed names match only one person."""
+        if self._giver is None and len(givers := self.giver.find_matches()) == 1:
+            self._giver = givers[0].party_id
+            self._show_picked_name(self.giver, self._giver)
+        if self._holder is None and len(holders := self.holder.find_matches()) == 1:
+            self._holder = holders[0].party_id
+            self._show_picked_name(self.holder, self._holder)
 
-        An unmatched name must not become a blank proxy, which someone else would vote with.
-        """
-        matches = self.holder.find_matches()
-        if len(matches) == 1:
-            self._choose_holder(matches[0].party_id, False)
-            return True
+    def _ask_for_holder(self) -> None:
+        """Warn about an unmatched name. It must not become a blank proxy, which someone else would vote with."""
         self.status_strip.hide()
         self.holder.show_message(_("Choose the holder from the list, or clear this field if the proxy is blank."))
         self.holder.field.setFocus()
         self.holder.field.selectAll()
-        return False
 
     @needs(Permission.SECRETARIAT)
     def _record_anyway(self) -> None:

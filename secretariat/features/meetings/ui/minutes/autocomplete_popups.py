@@ -294,7 +294,10 @@ class MinutesCompleter(QObject):
 
         The organisation is added only at the first mention.
         """
-        cursor, document = self._select_typed_prefix(prefix_length), self._text.document()
+        cursor = self._text.textCursor()
+        before = cursor.block().text()[: cursor.positionInBlock() - prefix_length]
+        cursor = self._select_typed_prefix(prefix_length + speaker.measure_typed_start(before))
+        document = self._text.document()
         full_mention = f"{speaker.short_name} ({speaker.organisation})".replace("\u00a0", " ")
         flags = QTextDocument.FindFlag.FindBackward | QTextDocument.FindFlag.FindCaseSensitively
         is_first = bool(speaker.organisation) and document.find(full_mention, cursor.selectionStart(), flags).isNull()

@@ -370,6 +370,7 @@ class MinutesView(Panel):
             self.left.emit()
 
 
+_GOALS_IN_TEXT = (MinutesFixTarget.TEXT, MinutesFixTarget.REWORDING, MinutesFixTarget.ALTERED_RESULT)
 _GOALS_OUTSIDE_EDITOR = (
     MinutesFixTarget.ASSOCIATION,
     MinutesFixTarget.ATTENDANCE,
@@ -393,7 +394,7 @@ class MissingItemNavigator(QObject):
         self.bar: ResultStrip | None = None
         for key, call in (("F4", self.go_next), ("Alt+Left", self.go_back)):
             QShortcut(QKeySequence(key), view).activated.connect(call)
-        view.missing.item_selected.connect(self.go_to_item)
+        view.missing.item_selected.connect(self._open_item)
         view.missing.fix_requested.connect(self.open_fix)
         view.missing.default_accepted.connect(self._apply_default)
 
@@ -435,6 +436,13 @@ class MissingItemNavigator(QObject):
         if self.missing:
             self.go_to_item((self._find_current_index() + 1) % len(self.missing))
 
+    def _open_item(self, index: int) -> None:
+        """Open a clicked item, unless its card has a choice or a warning to read first."""
+        check = self.missing[index]
+        self.go_to_item(index)
+        if not (check.suggestion or check.goal in _GOALS_IN_TEXT or self._view.text.isReadOnly()):
+            self.open_fix(check)
+
     def go_to_item(self, index: int) -> None:
         """Show a missing item and focus the control that fixes it."""
         view, check = self._view, self.missing[index]
@@ -459,6 +467,10 @@ class MissingItemNavigator(QObject):
         view.text.setFocus()
         if check.goal is MinutesFixTarget.REWORDING:
             view.restore_wording(check.key)
+        elif check.goal is MinutesFixTarget.ALTERED_RESULT:
+            view.restore_wording(check.key)
+            view.text.go_to_fact(check.key)
+            view.actions_.correct_current_fact()
         elif check.goal not in _GOALS_OUTSIDE_EDITOR:
             view.text.go_to_fact(check.key, to_write=check.goal is MinutesFixTarget.TEXT)
             if check.goal is not MinutesFixTarget.TEXT:

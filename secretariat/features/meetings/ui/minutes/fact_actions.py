@@ -77,6 +77,17 @@ class MinutesFactActions(QObject):
         self.suggestions = MinutesCompleter(text, hour=self._compute_cursor_time, correct=self.correct_current_fact)
         self.suggestions.correction = lambda: _("Edit") if self._build_correction_suggestions() else ""
         text.fact_clicked.connect(self._open_missing_result)
+        text.result_edit_refused.connect(self._offer_result_correction)
+
+    def _offer_result_correction(self) -> None:
+        """Offer the dialog of a result that the user types over. Opened at once, it would catch the next keys."""
+
+        def correct() -> None:
+            self.suggestions.list.hide()
+            self.correct_current_fact()
+
+        detail = _("Names and figures are corrected in their own window.")
+        self.suggestions.show_choices([MinutesSuggestion(_("Correct this result"), correct, detail, icon="edit")], 460)
 
     def _open_missing_result(self) -> None:
         """Open the boxes of the vote or election under the cursor, if it has no result yet."""
@@ -217,7 +228,7 @@ class MinutesFactActions(QObject):
     def _add_sentence(self, location: facts.MinutesLocation) -> None:
         meeting = location.page.live_meeting.meeting
         usual = [
-            get_standard_resolution_text(item.subject, meeting.kind)
+            get_standard_resolution_text(item.subject, meeting.kind, item.title)
             for item in meeting.agenda
             if item.id == location.item_id
         ]

@@ -259,6 +259,7 @@ def _format_declaration_title(follow_up: PostMeetingTasks) -> str:
         ngettext("the new director", "the {count} new directors", count) if count else "",
         _("the change of officers") if follow_up.has_other_officers and not count else "",
         _("the new statutes") if follow_up.amending else "",
+        _("the new registered office") if follow_up.moves_head_office else "",
     ]
     return _(
         "Declare {things}", things=format_list([subject for subject in subjects if subject] or [_("the dissolution")])

@@ -69,6 +69,9 @@ class FactDialog(ModalDialog):
         self.follow_up_button = self.add_button(text, "primary", on=lambda: self._submit(follow_up))
         set_prop(self.submit_button, kind="secondary")
         self.submit_button.setIcon(QIcon())
+
+    def widen(self) -> None:
+        """Make room for five buttons in the footer."""
         self.set_preferred_size(QSize(self._context.theme.px(800), self._height))
 
     def open_with(

@@ -315,6 +315,8 @@ class MissingItemsPanel(Panel):
         fix_label = (
             pgettext("missing", "Write") if needs_text else _("Choose another date") if is_date else _("Complete")
         )
+        if check.goal is MinutesFixTarget.ALTERED_RESULT:
+            fix_label = _("Restore the proposed text")
         buttons = [
             button(
                 fix_label,

@@ -22,6 +22,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry, format_fact_reference
+from secretariat.features.meetings.minutes.rules.result_wording import alters_result
 from secretariat.features.meetings.ui.minutes.background_painting import (
     PAGE_WIDTH,
     find_fact_bounds,
@@ -54,6 +55,7 @@ class MinutesTextEdit(RichTextEdit):
 
     laid_out = Signal()
     fact_clicked = Signal()
+    result_edit_refused = Signal()
     restore_requested = Signal(str)  # the key of a reworded fact
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -109,6 +111,7 @@ class MinutesTextEdit(RichTextEdit):
         entries, titles, is_locked = self._render_args
         bar, text_format, height = self.verticalScrollBar(), self.currentCharFormat(), self.cursorRect().top()
         scrolled, was_typing = bar.value(), not get_fact_key(self.textCursor().block())
+        key = get_fact_key(self.textCursor().block())
         self._is_loading = True
         self.page.render(body, entries, titles, is_locked=is_locked)
         cursor = self.page.restore_cursor(position) if position is not None else QTextCursor(self.document())
@@ -116,7 +119,8 @@ class MinutesTextEdit(RichTextEdit):
         self.setTextCursor(cursor)
         if position is not None:
             self.document().documentLayout().documentSize()  # force a full layout for the scroll range
-            is_visible = 0 <= height < self.viewport().height()
+            is_removed = bool(key) and key not in self.page.entries
+            is_visible = not is_removed and 0 <= height < self.viewport().height()
             bar.setValue(bar.value() + self.cursorRect().top() - height if is_visible else scrolled)
             if was_typing and not get_fact_key(cursor.block()):
                 self.setCurrentCharFormat(text_format)
@@ -242,7 +246,7 @@ class MinutesTextEdit(RichTextEdit):
                 cursor.movePosition(move, QTextCursor.MoveMode.KeepAnchor)
             if event.matches(_KEY.Cut):
                 self.copy()
-            return self._remove_across_facts(cursor)
+            return self._refuse_result_edit(cursor, "") or self._remove_across_facts(cursor)
         if event.key() in ENTER or (event.text() >= " " and event.text() != "\x7f"):
             is_command = event.modifiers() == Qt.KeyboardModifier.ControlModifier
             was_fact = bool(get_fact_key(cursor.block()))
@@ -250,11 +254,32 @@ class MinutesTextEdit(RichTextEdit):
                 self.prepare_insertion()
                 return was_fact
             if not is_command:
+                # A word being inserted cannot be judged yet: the checks of the minutes see it once it is whole.
+                is_decisive = cursor.hasSelection() or event.text().isdigit()
+                if is_decisive and self._refuse_result_edit(cursor, event.text()):
+                    return True
                 self._prepare_typing()
             if event.text() == " " and self.current_fact() is not None:  # « 1. » starts no list here
                 self.insertPlainText(" ")
                 return True
         return False
+
+    def _refuse_result_edit(self, cursor: QTextCursor, typed: str) -> bool:
+        """If replacing the selection with ``typed`` would alter a recorded result, report it and return True."""
+        entry = self.current_fact()
+        if entry is None:
+            return False
+        first, last = find_fact_bounds(self.textCursor().block())
+        start = first.position()
+        end = last.position() + last.length() - 1
+        if cursor.selectionStart() < start or cursor.selectionEnd() > end:
+            return False
+        text = self.toPlainText()
+        edited = text[start : cursor.selectionStart()] + typed + text[cursor.selectionEnd() : end]
+        if alters_result(entry, text[start:end]) or not alters_result(entry, edited):
+            return False
+        self.result_edit_refused.emit()
+        return True
 
     def inputMethodEvent(self, event: QInputMethodEvent) -> None:
         """Make sure that composed characters are handled like typed ones."""

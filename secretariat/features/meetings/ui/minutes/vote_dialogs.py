@@ -26,6 +26,7 @@ from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import is_for_or_against
 from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, ResolutionFact, RoundFact
 from secretariat.features.meetings.rows import AgendaRow
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.ui.agenda_item_fields import format_majority_hint
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
@@ -135,11 +136,15 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
     tallies = _get_tallies_by_college(location, fact)
     dialog = _create_vote_dialog(location, fact, item, len(tallies), is_live=is_live)
     form = dialog.form
-    values: dict[str, Any] = {"text": item.details if item else ""}
+    values: dict[str, Any] = {}
+    if item is not None:
+        values["text"] = item.details or get_standard_resolution_text(item.subject, meeting.meeting.kind, item.title)
     near = location.at
     if fact is not None:
         location.watch(dialog, partial(_read_result, fact.id))
         values = _get_stated_values(fact)
+        if fact.is_missing and not fact.text:
+            values["text"] = location.page.check_context.usual_texts.get(fact.id, "")
         if fact.instant and fact.tally:
             near = fact.instant
             values["at"] = location.to_local_time(near)
@@ -163,6 +168,7 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
     if not is_live and (fact or item):
         add_removal_actions(dialog, location, resolution_id=fact.id if fact else None)
         _offer_next_vote(dialog, location, fact)
+        dialog.widen()  # even for the last vote, so that the buttons stay in place
     _show_blank_and_null_if_needed(dialog, tallies)
 
     def build_command(typed: dict[str, Any]) -> CorrectVote:
