@@ -45,8 +45,9 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     settle(window)
     window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
     settle(window)
-    view = window.findChildren(MeetingsPage)[0].minutes
-    view.begin_writing()
+    page = window.findChildren(MeetingsPage)[0]
+    page.attendance.next_button.click()
+    view = page.minutes
     settle(window)
     view.text.go_to_fact(f"awaited {item_id}")
     next(addition for addition in view.missing.additions.suggestions if addition.text == "Élection").take()
