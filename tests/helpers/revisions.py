@@ -16,6 +16,7 @@ from secretariat.db.store import Store
 
 # The rows of tables before revision 0017, read from a current file that is attached as « full ».
 FORMER_TABLES = {
+    "decision": "(SELECT *, 'to_do' AS state, 'short' AS horizon, NULL AS closed_on, '' AS outcome FROM full.decision)",
     "counter": "(SELECT * FROM full.counter WHERE series NOT LIKE 'BIL-%')",
     "payment": "(SELECT * FROM full.payment WHERE kind = 'payment')",
     "allocation": """(

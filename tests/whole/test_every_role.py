@@ -23,7 +23,7 @@ _TRIED_OTHERWISE = {
     "db/undo:redo": "tried after each action",
     "ledger/demo:create_demo_book": "builds a demonstration, which has no users",
     "members/demo:save_demo_members": "builds a demonstration, which has no users",
-    "reports/demo:backdate_approved_report": "builds a demonstration, which has no users",
+    "reports/demo:write_report_to_approve": "builds a demonstration, which has no users",
 }
 
 
