@@ -80,6 +80,7 @@ FROZEN = {
     "0041_projects_without_call.py": "72c455d2e1dc5fa8",
     "0042_enrolments.py": "3edeedb4ca787197",
     "0043_money_received.py": "21fdf9b55bbd483a",
+    "0044_one_meeting_record.py": "07d6dfc31216cc81",
 }
 
 
