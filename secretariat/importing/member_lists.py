@@ -60,6 +60,7 @@ class MemberListRules:
         if not any(column.header for column in self._columns):
             self._guess_without_headers()
         self._read_ambiguous_headers()
+        self._read_parent_header()
         self._read_role_headers()
         if not self._has_only_persons and not self._find("name"):
             self._find_organisation()
@@ -146,12 +147,24 @@ class MemberListRules:
         streets = [street for street in self._find("street") if abs(street.index - column.index) == 1]
         return any(not any(cell[0].isdecimal() for cell in street.cells) for street in streets)
 
+    def _read_parent_header(self) -> None:
+        """Read « Parent » as a guardian in a list of persons. Among companies it is their group."""
+        lists_persons = self._find("first_name", "born_on") and not self._find("name", *_FIRM_FACTS)
+        for column in self._columns:
+            if column.key != "parent" or "parent" not in column.words or column.words & ORGANISATION_WORDS:
+                continue
+            names_persons = lists_persons and not are_mostly(is_organisation_name, column.cells)
+            if self._has_only_persons or names_persons or are_people(column.cells):
+                column.key = ""
+                column.subject = Subject.GUARDIAN
+                column.qualifier |= {"parent"}
+
     def _read_role_headers(self) -> None:
         """Read a header that only says who, such as « Gérante » or « Parent », as that person's name."""
         for column in self._columns:
             is_role = column.subject in (Subject.CONTACT, Subject.GUARDIAN) and not column.key
             words = {word for word in column.words - FILLER_WORDS if word.isalpha()} - SUBJECT_BY_WORD.keys()
-            is_name = words <= {"personne", "entreprise", "enfant", "si", "mineur"} or are_people(column.cells)
+            is_name = words <= {"personne", "entreprise", "enfant", "si", "mineur", "name"} or are_people(column.cells)
             if is_role and is_name and (not column.cells or are_mostly(cells.is_text, column.cells)):
                 column.key, column.evidence = "full_name", Evidence.UNDERSTOOD
 

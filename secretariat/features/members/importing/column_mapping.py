@@ -168,7 +168,7 @@ def _find_exported_columns(table: ParsedTable) -> dict[int, str]:
 
 def _outranks_custom_field(name: str, key: str) -> bool:
     """Return whether a column keeps its field despite a custom field of its name, which an import may have created."""
-    if key not in BY_KEY:
+    if key not in BY_KEY or name in ("parent", "parents"):
         return True  # it may yet prove to hold the rates or a guardian
     is_essential = BY_KEY[key].group in (ADDRESS, REACH, CONTACT) or key.endswith(("name", "category"))
     return is_essential or name == normalize_header(BY_KEY[key].label)
