@@ -13,6 +13,8 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import find_other_database_files, is_backup
 from secretariat.db.engines_and_file_checks import is_server
 from secretariat.db.errors import ReadOnlyError
+from secretariat.db.file_encryption import confirm_file_protection
+from secretariat.db.key_history import remember_file_key
 from secretariat.db.shared_folder import SharedFolder, find_link
 from secretariat.db.store import Store
 from secretariat.features.meetings.minute_book.queries import record_latest_fingerprint
@@ -43,7 +45,7 @@ def open_association(
     someone else is working, unless ``takes_over``. Errors carry a message meant for the user.
     """
     read_only = read_only or is_backup(Path(target))
-    shared = None if read_only or is_server(target) else _open_shared_folder(Path(target), settings, clock, takes_over)
+    shared = None if read_only or is_server(target) else _prepare_file(Path(target), settings, clock, takes_over)
     try:
         store = Store.open(
             shared.local_file if shared else target,
@@ -83,10 +85,12 @@ def open_association(
     return application
 
 
-def _open_shared_folder(file: Path, settings: Settings, clock: Clock | None, takes_over: bool) -> SharedFolder | None:
-    if (link := find_link(file)) is None:
-        return None
+def _prepare_file(file: Path, settings: Settings, clock: Clock | None, takes_over: bool) -> SharedFolder | None:
+    """Check that a file has kept its protection; if it is shared, bring it up to date and return its folder."""
     now = (clock or SystemClock()).now
+    if (link := find_link(file)) is None:
+        confirm_file_protection(file, now=now(), actor=get_actor_name(settings), workstation=settings.seat)
+        return None
     shared = SharedFolder(link, workstation=settings.seat, name=get_actor_name(settings), now=now)
     shared.open(takes_over=takes_over)
     return shared
@@ -96,6 +100,8 @@ def new_association(target: str | Path, settings: Settings, *, clock: Clock | No
     """Create an empty association database; the caller then names the association."""
     store = Store.create(target, clock=clock, actor=get_actor_name(settings), workstation=settings.seat)
     application = _build_application(store, settings)
+    if store.file is not None:
+        remember_file_key(store.file)  # a protected file may have had this name
     if settings.moved_files.pop(store.target, None):  # another association takes the old file's name
         settings.save()
     application.users.recognise(settings)

@@ -7,7 +7,7 @@ import getpass
 import re
 import sys
 from collections.abc import Callable
-from contextlib import closing
+from contextlib import closing, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -17,6 +17,7 @@ from secretariat.core.credentials import save_password
 from secretariat.core.errors import DuplicatePaymentError, InfrastructureError, SecretariatError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.lock_preserving_file_reads import check_not_database
+from secretariat.core.questions import ActionQuestion, answering
 from secretariat.core.workstation_settings import Settings
 
 if TYPE_CHECKING:
@@ -60,7 +61,8 @@ class CommandContext:
             from secretariat.db.errors import WrongPasswordError
 
             try:
-                self._opened.append(self.opener(self.target, self.settings))
+                with answering(_ask_on_terminal):
+                    self._opened.append(self.opener(self.target, self.settings))
             except WrongPasswordError:
                 if not sys.stdin.isatty():
                     raise
@@ -121,6 +123,18 @@ def unlock_on_terminal(error: KeyRequiredError) -> bool:
     if not key_storage.unlock_with_keyring(error.identifier):
         key_storage.unlock_with_password(error.identifier, getpass.getpass(_("Your password") + " "))
     return True
+
+
+def _ask_on_terminal(question: ActionQuestion) -> bool:
+    """Return whether the user chooses the alternative. Raises ``UserError`` if nobody answers."""
+    echo_error(f"{question.title}\n{question.text}")
+    if sys.stdin is not None and sys.stdin.isatty():
+        echo_error(f"1. {question.proposed}\n2. {question.alternative}")
+        echo_error(_("Type 1 or 2, then press Enter."))
+        with suppress(EOFError):
+            if (answer := input().strip()) in ("1", "2"):
+                return answer == "2"
+    raise UserError(N_("The command was not run. Answer this question in a terminal or in the window."))
 
 
 def _print_notices(changes: Changes) -> None:

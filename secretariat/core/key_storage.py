@@ -103,6 +103,12 @@ def opens_key(key: EncryptionKey, identifier: bytes) -> bool:
     return any(matches_identifier(identifier, known.identifier) for known in _list_with_older_keys(key))
 
 
+def list_foreign_identifiers(association: str) -> list[bytes]:
+    """Return the identifiers of the keys that other associations use on this computer."""
+    entries = _read_entries().items()
+    return [identifier for identifier, entry in entries if entry.get("association", association) != association]
+
+
 def _list_with_older_keys(key: EncryptionKey) -> list[EncryptionKey]:
     entries, keys = _read_entries(), [key]
     for newer in keys:

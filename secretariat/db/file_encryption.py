@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import contextlib
+import json
+import os
 import re
 import shutil
 import sqlite3
@@ -14,10 +16,12 @@ from uuid import uuid4
 from sqlalchemy import insert
 
 from secretariat.core.atomic_write import build_write_error, replace_file
-from secretariat.core.encryption import EncryptionKey, KeyRequiredError
+from secretariat.core.encryption import EncryptionKey, KeyRequiredError, find_key
 from secretariat.core.errors import InfrastructureError, SecretariatError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.tempfiles import register_temp_path
+from secretariat.core.user_dirs import cache_folder
 from secretariat.db.backup import BEFORE_REPAIR, BEFORE_RESTORING, list_backups
 from secretariat.db.backup_mirror import list_mirrored_backups
 from secretariat.db.change_journal import journal_entry
@@ -26,6 +30,7 @@ from secretariat.db.engines_and_file_checks import check_database_file, check_fi
 from secretariat.db.errors import translating_database_errors
 from secretariat.db.file_lineage_check import are_different_associations, read_last_entry_key
 from secretariat.db.kept_versions import list_version_files
+from secretariat.db.key_history import FORMER_KEY, read_expected_identifier, remember_file_key, weakens_protection
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.seen_actions import rewrite_action_details
 from secretariat.db.verified_copy import copy_database, is_intact, translate_copy_error
@@ -47,12 +52,53 @@ def change_file_key(file: Path, key: EncryptionKey | None, *, now: datetime, act
     """
     check_no_other_writer(file)
     check_database_file(file)
-    old_key = read_file_key(file)
-    if key == old_key:
+    if key != read_file_key(file):
+        remember_file_key(file)
+        rewrite_under_key(file, key, now=now, actor=actor, workstation=workstation)
+        remember_file_key(file)
+
+
+def confirm_file_protection(file: Path, *, now: datetime, actor: str, workstation: str) -> None:
+    """Ask what to do if a closed file is less protected than this computer left it, then remember its key."""
+    if not os.path.isfile(file) or file.is_relative_to(cache_folder()):
         return
-    message = _UNPROTECTED if key is None else _PROTECTED if old_key is None else _KEY_CHANGED
+    if weakens_protection(file, file):
+        check_database_file(file)  # a file that lost its first bytes is damaged, not plain
+        question = ActionQuestion(
+            title=_("The file has lost its protection"),
+            text=_(
+                "“{name}” was replaced by a copy that can be read without the current key. If no colleague did this,"
+                " restore a backup and check who has access to its folder.",
+                name=file.name,
+            ),
+            proposed=_("Protect it again"),
+            alternative=_("Open it as it is"),
+        )
+        if not chooses_alternative(question):
+            check_no_other_writer(file)
+            key = find_key(read_expected_identifier(file))
+            rewrite_under_key(file, key, now=now, actor=actor, workstation=workstation)
+    with contextlib.suppress(KeyRequiredError):  # a key that the user has not given may be anybody's
+        read_file_key(file)
+        remember_file_key(file)
+
+
+def rewrite_under_key(file: Path, key: EncryptionKey | None, *, now: datetime, actor: str, workstation: str) -> None:
+    """Rewrite a sound, closed file under ``key``, with a line in its history even if it had that key already."""
+    old_key = read_file_key(file)
+    message = _PROTECTED
+    values = {}
+    if old_key is not None and old_key != key:
+        message = _UNPROTECTED if key is None else _KEY_CHANGED
+        values[FORMER_KEY] = old_key.identifier.hex()
     entry = insert(journal_entry).values(
-        at=now, actor=actor, seat=workstation, kind="do", message=message, message_values="{}", is_undoable=False
+        at=now,
+        actor=actor,
+        seat=workstation,
+        kind="do",
+        message=message,
+        message_values=json.dumps(values),
+        is_undoable=False,
     )
     with _rewrite(file.resolve(), key, is_checked=True) as staged:
         engine = create_sqlite_engine(staged)

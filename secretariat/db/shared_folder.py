@@ -13,7 +13,7 @@ import shutil
 import sqlite3
 import threading
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import asdict, dataclass, field, replace
 from datetime import UTC, datetime
 from enum import Enum, auto
@@ -22,16 +22,17 @@ from typing import Any
 from uuid import uuid4
 
 from secretariat.core.atomic_write import build_write_error, replace_file, write_atomically
-from secretariat.core.encryption import KeyRequiredError, decrypt_bytes, encrypt_bytes
+from secretariat.core.encryption import EncryptionKey, KeyRequiredError, decrypt_bytes, encrypt_bytes
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder, safe_file_name
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import shared_root
 from secretariat.db.engines_and_file_checks import SUFFIX, check_file_not_open, create_private_file
 from secretariat.db.errors import DAMAGED_FILE_MESSAGE, DamagedFileError, ReadOnlyError, WrongFileError
-from secretariat.db.file_encryption import KEY_MESSAGES, change_file_key
+from secretariat.db.file_encryption import KEY_MESSAGES, confirm_file_protection, rewrite_under_key
 from secretariat.db.file_lineage_check import (
     JournalEntryKey,
     has_journal_entry,
@@ -42,11 +43,13 @@ from secretariat.db.file_lineage_check import (
 from secretariat.db.journal_actions import JournalAction
 from secretariat.db.kept_versions import (
     acknowledge_entries,
+    find_version_file,
     find_versions_folder,
     keep_version,
     list_conflicted_copies,
     read_lacking_actions,
 )
+from secretariat.db.key_history import read_expected_identifier, remember_file_key, weakens_protection
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.seen_actions import drop_backed_up_actions, rewrite_action_details
 from secretariat.db.verified_copy import copy_database, is_intact, move_database_into_place
@@ -161,6 +164,10 @@ def find_link(file: Path) -> SharingLink | None:
     """
     if link := find_local_link(file):
         return link
+    for link in list_links():
+        # Whatever was put in the place of a protected association must not be opened instead of it.
+        if link.is_active and _is_same_path(link.shared_file, file) and read_expected_identifier(Path(link.local_file)):
+            return link
     if not os.path.isdir(get_notes_folder(file)):
         return next((link for link in list_links() if _is_offline(link, file)), None)
     known = next((link for link in list_links() if _is_same_path(link.shared_file, file)), None)
@@ -320,6 +327,32 @@ def _describe_copy(file: Path) -> str:
     return f"{file.name} {_read_signature(file)}"
 
 
+def _accepts_exposed_copy() -> bool:
+    question = ActionQuestion(
+        title=_("The shared copy has lost its protection"),
+        text=_(
+            "The copy in the shared folder can be read without the current key. Accept it only if a colleague confirms"
+            " having worked in it. Otherwise keep your version, and check who has access to the folder."
+        ),
+        proposed=_("Keep my protected version"),
+        alternative=_("Accept this copy"),
+    )
+    return chooses_alternative(question)
+
+
+def _agrees_to_remove_protection() -> bool:
+    question = ActionQuestion(
+        title=_("Remove the protection?"),
+        text=_(
+            "Somebody removed the password from this copy. If you remove it too, anyone who has access to the folder"
+            " will be able to read your work."
+        ),
+        proposed=_("Keep the protection"),
+        alternative=_("Remove the protection"),
+    )
+    return chooses_alternative(question)
+
+
 class SharedFolder:
     """Keep one computer's local file in step with the shared copy. Thread-safe.
 
@@ -346,17 +379,21 @@ class SharedFolder:
         self._signature: str | None = None  # of the shared copy that was last examined
         self._shared_entry: JournalEntryKey | None = None  # how far that copy follows the local file; None if damaged
         self._is_publication_due = self._is_closed = False
+        self._is_copy_exposed = False  # the shared copy is less protected than the local file
+        self._has_refused_copy = False
         self._lock = threading.RLock()
 
     def open(self, *, takes_over: bool = False) -> None:
         """Bring the closed local file up to date, publish what it alone has, and start working if nobody else is.
 
         A local version that has diverged is kept, for ``list_missing_actions``. With ``takes_over``, starts working
-        whatever the obstacle. Raises ``KeyRequiredError``, ``DamagedFileError`` and ``InfrastructureError``.
+        whatever the obstacle. Asks before it takes a copy that is less protected than the local file.
+        Raises ``KeyRequiredError``, ``DamagedFileError`` and ``InfrastructureError``.
         """
         with self._lock:
             notes: dict[Path, WorkNote | None] = {}
             try:
+                self._confirm_protection()
                 self._receive(can_replace=True)
                 notes = self._read_notes()
                 self.obstacle = self._find_obstacle(notes)
@@ -466,11 +503,24 @@ class SharedFolder:
                 raise
             self.is_outdated = True  # someone made a new key
 
+    @contextmanager
+    def _download_shared_copy(self) -> Iterator[Path | None]:
+        """Yield like ``_download``. A former key is never asked for: without it, the copy counts as damaged."""
+        with ExitStack() as stack:
+            try:
+                copy = stack.enter_context(_download(self.shared_file, self.local_file.parent))
+            except KeyRequiredError:
+                if not weakens_protection(self.shared_file, self.local_file):
+                    raise
+                read_file_key(self.local_file)  # unlocking the current key may unlock the former one too
+                copy = None
+            yield copy
+
     def _receive_shared_copy(self, *, can_replace: bool) -> None:
         signature = _read_signature(self.shared_file)
         if signature == self._signature:
             return
-        with _download(self.shared_file, self.local_file.parent) as copy:
+        with self._download_shared_copy() as copy:
             last_entry = None
             if copy is not None:
                 if read_association_identity(copy) != self.link.identity:
@@ -478,10 +528,14 @@ class SharedFolder:
                 with raw_connection(copy) as connection:
                     last_entry = read_last_entry_key(connection)
                 relation = self._compare(copy)
+                self._is_copy_exposed = self.local_file.exists() and weakens_protection(copy, self.local_file)
                 if self.link.is_repaired and relation is _Relation.OLDER:
                     relation = _Relation.DIVERGED
                 if relation is not _Relation.OLDER and self.link.is_restored and self.local_file.exists():
+                    self._adopt_newer_key(copy, can_replace=can_replace)
                     keep_version(copy, self.local_file)  # it may have actions that she has never seen
+                elif relation is not _Relation.OLDER and self._is_copy_exposed and can_replace:
+                    self._ask_about_exposed_copy(copy, relation)
                 elif relation is not _Relation.OLDER:
                     self._take(copy, relation, can_replace=can_replace)
                     last_entry = self._read_local_entry() if relation is _Relation.NEWER else last_entry
@@ -490,17 +544,35 @@ class SharedFolder:
     def _receive_conflicted_copy(self, file: Path, *, can_replace: bool) -> None:
         """Take a copy that continues the local file, and keep one that has diverged from it."""
         signature = _describe_copy(file)
-        if signature in self.link.seen_copies:
+        is_seen = signature in self.link.seen_copies
+        if is_seen and not (can_replace and weakens_protection(file, self.local_file)):
             return
         with suppress(KeyRequiredError), _download(file, self.local_file.parent) as copy:
             if copy is not None and read_association_identity(copy) == self.link.identity:
                 relation = self._compare(copy)
-                if relation is _Relation.NEWER:
+                if weakens_protection(copy, self.local_file):
+                    self._withdraw_conflicted_copy(file, copy, is_seen=is_seen)
+                elif relation is _Relation.NEWER:
                     self._take(copy, relation, can_replace=can_replace)
                 elif relation is _Relation.DIVERGED:
                     keep_version(copy, self.local_file, origin=file.stem)
-        if not self.is_outdated:
+        if not (self.is_outdated or is_seen):
             self.update_link(seen_copies=[*self.link.seen_copies, signature])
+
+    def _withdraw_conflicted_copy(self, file: Path, copy: Path, *, is_seen: bool) -> None:
+        """Keep the download of an exposed conflicted copy under the current key, then delete it from the folder.
+
+        Encrypted where it lies, a forged copy would pass for a colleague's.
+        """
+        folder = find_versions_folder(self.local_file)
+        with raw_connection(copy) as connection:
+            is_kept = find_version_file(folder, read_last_entry_key(connection)) is not None
+        if is_seen and not is_kept:  # the user has given up its actions
+            acknowledge_entries(folder, [action.key for action in self._list_differences(copy)[1]])
+        keep_version(copy, self.local_file, origin=file.stem)
+        if not get_notes_folder(file).is_dir():  # otherwise it is shared in its own right
+            with suppress(OSError):  # the next opening tries again
+                file.unlink()
 
     def _compare(self, copy: Path) -> _Relation:
         if not self.local_file.exists():
@@ -523,7 +595,6 @@ class SharedFolder:
         if self.local_file.exists():
             check_file_not_open(self.local_file)
             if relation is _Relation.DIVERGED:
-                self._keep_own_key(copy)
                 keep_version(self.local_file, copy)
                 self.update_link(has_diverged=True)
             drop_backed_up_actions(self.local_file, self._read_local_entry())  # they may name people erased since
@@ -536,19 +607,45 @@ class SharedFolder:
         move_database_into_place(copy, self.local_file)
         self.update_link(is_repaired=False)
         if is_key_changed:
+            remember_file_key(self.local_file)
             rewrite_action_details(self.local_file)
+        self._confirm_protection()  # there may have been no local file to compare the copy with
 
-    def _keep_own_key(self, copy: Path) -> None:
-        """Put a diverged copy under the local file's key if that is newer: a fork must not undo a protection."""
-        if (key := read_file_key(self.local_file)) is None or key == read_file_key(copy):
+    def _confirm_protection(self) -> None:
+        confirm_file_protection(self.local_file, now=self._now(), actor=self.name, workstation=self._workstation)
+
+    def _rewrite_under_key(self, file: Path, key: EncryptionKey | None) -> None:
+        rewrite_under_key(file, key, now=self._now(), actor=self.name, workstation=self._workstation)
+
+    def _adopt_newer_key(self, copy: Path, *, can_replace: bool) -> None:
+        """Give a restored local file the key of the copy that it will overwrite, unless its own is newer."""
+        key = read_file_key(copy)
+        if self._is_copy_exposed or key == read_file_key(self.local_file):
             return
-        only_here, only_there = (
-            [action.key for action in actions if action.message in KEY_MESSAGES]
-            for actions in self._list_differences(copy)
-        )
-        if only_here and not only_there:
-            change_file_key(copy, key, now=self._now(), actor=self.name, workstation=self._workstation)
-            acknowledge_entries(find_versions_folder(copy), only_here)
+        if can_replace:
+            self._rewrite_under_key(self.local_file, key)
+            remember_file_key(self.local_file)
+        else:
+            self.is_outdated = True
+
+    def _ask_about_exposed_copy(self, copy: Path, relation: _Relation) -> None:
+        """Set aside or take a copy that is plain or under a former key. The key stays unless the user removes it."""
+        key = read_file_key(self.local_file)
+        if not _accepts_exposed_copy():
+            keep_version(copy, self.local_file)
+            # Without a new entry, the copy's author would take this version for a stale one and publish hers again.
+            self._rewrite_under_key(self.local_file, key)
+            self._has_refused_copy = True
+            return
+        only_here, only_there = self._list_differences(copy)
+        was_decrypted = read_file_key(copy) is None and any(action.message in KEY_MESSAGES for action in only_there)
+        if was_decrypted and _agrees_to_remove_protection():
+            self._is_copy_exposed = False
+        else:
+            self._rewrite_under_key(copy, key)
+        key_changes = [action.key for action in only_here if action.message in KEY_MESSAGES]
+        acknowledge_entries(find_versions_folder(copy), key_changes)
+        self._take(copy, relation, can_replace=True)
 
     def _list_differences(self, copy: Path) -> tuple[list[JournalAction], list[JournalAction]]:
         """Return the entries that only the local file has, and those that only a copy has."""
@@ -558,11 +655,13 @@ class SharedFolder:
     def _publish(self) -> None:
         # A damaged copy may be someone's new one on its way: only the writer overrules it.
         may_replace = self.is_writer or (self._shared_entry is not None and not self.link.is_restored)
-        if may_replace and not self.is_outdated and self._shared_entry != self._read_local_entry():
+        is_different = self._is_copy_exposed or self._shared_entry != self._read_local_entry()
+        if may_replace and is_different and not self.is_outdated:
             published = _upload(self.local_file, self.shared_file, self._signature or "")
             if published is None:
                 return
             self._signature, self._shared_entry = published
+            self._is_copy_exposed = False
             self.update_link(is_restored=False, is_repaired=False)
         self._is_publication_due = False
 
@@ -573,10 +672,15 @@ class SharedFolder:
             with suppress(OSError, ValueError, TypeError, LookupError, OverflowError):
                 try:
                     with file.open("rb") as stream:
-                        values = json.loads(decrypt_bytes(stream.read(_MAX_NOTE_SIZE)))
+                        content = stream.read(_MAX_NOTE_SIZE)
+                    values = json.loads(decrypt_bytes(content))
                 except KeyRequiredError:
                     notes[file] = None
                     continue
+                if values["workstation"] == _SERVER and not content.startswith(
+                    read_expected_identifier(self.local_file)
+                ):
+                    continue  # anybody could send the others to a server of her own
                 entry = values["last_entry"]
                 notes[file] = WorkNote(
                     workstation=str(values["workstation"]),
@@ -601,7 +705,7 @@ class SharedFolder:
             return None
         if self._shared_entry is None or None in notes.values():  # the copy under the new key is on its way
             return CopyNotArrivedError(_NOT_ARRIVED)
-        if self.link.is_restored:
+        if self.link.is_restored or self._has_refused_copy:
             return None
         with raw_connection(self.local_file) as connection:
             for note in others:

@@ -19,6 +19,7 @@ from secretariat import bootstrap
 from secretariat.core.encryption import EncryptionKey, encrypt_bytes, register_key
 from secretariat.core.i18n import set_language
 from secretariat.core.lock_preserving_file_reads import build_sqlite_uri
+from secretariat.core.questions import answering
 from secretariat.core.roles import Role
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup_restore import restore_backup
@@ -304,7 +305,8 @@ def test_a_fork_does_not_undo_the_password(marie: Volunteer, paul: Volunteer, sh
     register_key(key)
     change_file_key(marie.file, key, now=datetime.now(UTC), actor="Marie", workstation="Marie")
     paul.close()
-    assert list_amounts(marie.open()) == [1]
+    with answering(lambda _question: True):
+        assert list_amounts(marie.open()) == [1]
     assert (read_file_key(marie.file), read_file_key(shared_file), list_missing_actions(marie.file)) == (key, key, [])
 
 

@@ -35,6 +35,7 @@ import secretariat.db.backup_restore
 import secretariat.db.checksum
 import secretariat.db.engines_and_file_checks
 import secretariat.db.kept_versions
+import secretariat.db.key_history
 import secretariat.db.private_copy
 import secretariat.db.replaced_file_detection
 import secretariat.db.shared_folder
@@ -135,6 +136,7 @@ OPENERS = {
     secretariat.db.backup: "the notes beside backups",
     secretariat.db.action_log: "the logs of the actions seen on this computer",
     secretariat.db.kept_versions: "the list of acknowledged actions",
+    secretariat.db.key_history: "the list of the keys that a file has had",
     secretariat.db.private_copy: "a file that this process has not opened",
     secretariat.db.replaced_file_detection: "a WAL, on which SQLite holds no lock",
     secretariat.db.writer_note: "the note beside the file",

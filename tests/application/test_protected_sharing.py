@@ -1,0 +1,157 @@
+"""Somebody who can write in the folder cannot weaken the protection of a colleague's file."""
+
+from __future__ import annotations
+
+import shutil
+import sys
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+
+from secretariat.core.encryption import forget_keys, register_key
+from secretariat.core.questions import ActionQuestion, answering
+from secretariat.db.backup_restore import restore_backup
+from secretariat.db.file_encryption import change_file_key
+from secretariat.db.kept_versions import list_version_files
+from secretariat.db.raw_sqlite import read_file_key
+from secretariat.db.shared_folder import announce_move, get_notes_folder, start_sharing
+from tests.helpers.cli.runner import Run
+from tests.helpers.encrypted_files import encrypt_file
+from tests.helpers.protection import find_readable_files
+from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
+
+pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+
+
+@pytest.fixture
+def shared_file(tmp_path: Path) -> Path:
+    (tmp_path / "Dossier").mkdir()
+    return tmp_path / "Dossier" / "Club.secretariat"
+
+
+@pytest.fixture
+def marie(tmp_path: Path, shared_file: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Volunteer]:
+    with Volunteer("Marie", tmp_path, monkeypatch) as volunteer:
+        volunteer.file = create_club(tmp_path / "Club.secretariat", volunteer.settings)
+        start_sharing(volunteer.file, shared_file.parent)
+        yield volunteer
+
+
+@pytest.fixture
+def paul(marie: Volunteer, tmp_path: Path, shared_file: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Volunteer]:
+    with Volunteer("Paul", tmp_path, monkeypatch) as volunteer:
+        volunteer.file = shared_file
+        yield volunteer
+
+
+def visit(volunteer: Volunteer, *answers: bool) -> Path:
+    """Open and close the association, which must ask one question per answer, and return the local file."""
+    asked: list[ActionQuestion] = []
+
+    def answer(question: ActionQuestion) -> bool:
+        asked.append(question)
+        return answers[len(asked) - 1]
+
+    with answering(answer):
+        file = Path(volunteer.open().store.target)
+    volunteer.close()
+    assert len(asked) == len(answers)
+    return file
+
+
+def decrypt_file(file: Path) -> None:
+    change_file_key(file, None, now=datetime.now(UTC), actor="Paul", workstation="Paul")
+
+
+@pytest.mark.parametrize("answers", [(False,), (True, False), (True, True)])
+def test_a_colleague_removes_the_protection_only_if_the_user_agrees(
+    marie: Volunteer, paul: Volunteer, shared_file: Path, answers: tuple[bool, ...]
+) -> None:
+    key = encrypt_file(visit(marie))
+    visit(marie)
+    decrypt_file(visit(paul))
+    pay(paul.open(), 1)
+    paul.close()
+    files = visit(marie, *answers), visit(paul), visit(marie), shared_file
+    assert {read_file_key(file) for file in files} == {None if all(answers) else key}
+    assert list_amounts(marie.open()) == ([1] if answers[0] else [])
+    assert not marie.app.store.is_read_only
+
+
+def test_a_former_key_never_comes_back_even_to_a_computer_that_joined_later(
+    marie: Volunteer, paul: Volunteer, shared_file: Path, tmp_path: Path
+) -> None:
+    former = encrypt_file(visit(marie))
+    forged = Path(shutil.copy(marie.file, tmp_path / "forged"))
+    key = encrypt_file(marie.file)
+    visit(marie)
+    visit(paul)
+    decrypt_file(forged)
+    change_file_key(forged, former, now=datetime.now(UTC), actor="Marie", workstation="Marie")
+    shutil.copy(forged, shared_file)
+    assert read_file_key(visit(paul, True)) == read_file_key(shared_file) == key
+    shutil.copy(forged, shared_file)
+    forget_keys()
+    register_key(key)
+    marie.open(takes_over=True)  # she is not asked for the former sheet
+    assert read_file_key(shared_file) == key
+
+
+def test_a_plain_conflicted_copy_is_kept_encrypted_and_removed_but_not_taken(
+    marie: Volunteer, shared_file: Path, tmp_path: Path
+) -> None:
+    shutil.copy(shared_file, shared_file.with_stem("Club-ancien"))
+    key = encrypt_file(visit(marie))
+    decrypt_file(Path(shutil.copy(marie.file, shared_file.with_stem("Club-PC"))))
+    assert read_file_key(visit(marie)) == key
+    assert [read_file_key(file) for file in list_version_files(marie.file)] == [key, key]
+    assert find_readable_files(shared_file.parent, ["Durand"]) == set()
+
+
+def test_a_plain_file_in_the_place_of_the_shared_copy_is_not_opened_instead(
+    marie: Volunteer, shared_file: Path, tmp_path: Path
+) -> None:
+    local_file = marie.file
+    encrypt_file(local_file)
+    marie.file = shared_file
+    shutil.copy(create_club(tmp_path / "Sosie.secretariat", marie.settings), shared_file)
+    assert visit(marie) == local_file
+    shutil.rmtree(get_notes_folder(shared_file))
+    assert visit(marie) == local_file
+
+
+def test_a_lost_local_file_does_not_lose_the_protection(marie: Volunteer, shared_file: Path) -> None:
+    key = encrypt_file(marie.file)
+    marie.file.unlink()
+    assert read_file_key(visit(marie, False)) == read_file_key(shared_file) == key
+
+
+def test_a_restored_plain_backup_is_published_under_the_key_of_the_folder(
+    marie: Volunteer, paul: Volunteer, shared_file: Path, tmp_path: Path
+) -> None:
+    backup = Path(shutil.copy(shared_file, tmp_path / "backup.secretariat"))
+    restore_backup(backup, visit(paul), now=datetime.now())
+    key = encrypt_file(visit(marie))
+    visit(marie)
+    assert read_file_key(visit(paul)) == read_file_key(shared_file) == key
+
+
+def test_a_plain_note_does_not_send_a_protected_association_to_a_server(marie: Volunteer) -> None:
+    announce_move(marie.file, "pirate/club")
+    encrypt_file(marie.file)
+    assert not marie.open().store.is_read_only
+
+
+def test_a_command_asks_before_it_uses_a_file_that_lost_its_protection(
+    run: Run, empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    file = Path(shutil.copy(empty_file, tmp_path / "seul.secretariat"))
+    key = encrypt_file(file)
+    shutil.copy(empty_file, file)
+    result = run("--db", file, "history")
+    assert (result.code, "terminal" in result.err, read_file_key(file)) == (1, True, None)
+    monkeypatch.setattr(sys.stdin, "isatty", lambda: True)
+    monkeypatch.setattr("builtins.input", lambda: "1")
+    assert (run("--db", file, "history").code, read_file_key(file)) == (0, key)
