@@ -1,0 +1,1 @@
+"""Click and type at random in the real window, and report what breaks. CONTRIBUTING.md explains how to run it."""
