@@ -6,6 +6,7 @@ import getpass
 from pathlib import Path
 
 from secretariat.application import Application
+from secretariat.application.collisions import confirm_numbered_documents
 from secretariat.core.clock import Clock, SystemClock
 from secretariat.core.i18n import N_
 from secretariat.core.server_address import format_recent_target
@@ -62,6 +63,8 @@ def open_association(
     application = _build_application(store, settings)
     if shared is not None:
         application.follow_shared_folder(shared)
+    if takes_over:
+        store.commit_validators += (confirm_numbered_documents,)
     if server := settings.moved_files.get(store.target):
         store.read_only_error = ReadOnlyError(
             N_("You can only read this old file: the association was moved to {server}."),

@@ -20,6 +20,7 @@ from secretariat.db.change_feed import ChangeFeed
 from secretariat.db.change_journal import HistoryRow, load_journal_history
 from secretariat.db.errors import ReadOnlyError
 from secretariat.db.idempotency import make_idempotent
+from secretariat.db.journal_actions import RESTORED_MESSAGE
 from secretariat.db.shared_folder import NotPublishedError, SharedFolder
 from secretariat.db.store import Store
 from secretariat.db.undo import UndoLog
@@ -453,7 +454,7 @@ class Application:
             store.read_only_error = shared.obstacle
         elif shared.link.is_restored:
             # Without an entry of its own, the others would take the restored file for a stale one and replace it.
-            with store.write_upkeep(N_("Backup restored")) as unit:
+            with store.write_upkeep(RESTORED_MESSAGE) as unit:
                 unit.is_undoable = False
                 unit.write_journal()
             shared.publish()

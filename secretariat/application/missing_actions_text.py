@@ -2,16 +2,24 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import datetime, tzinfo
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_date_and_time, format_short_date, format_time, join_details
+from secretariat.core.locale_formatting import (
+    format_date_and_time,
+    format_list,
+    format_short_date,
+    format_time,
+    join_details,
+)
 from secretariat.db.backup import BACKUP_TIME_FORMAT
 from secretariat.db.engines_and_file_checks import SUFFIX
-from secretariat.db.journal_actions import JournalAction
+from secretariat.db.journal_actions import PROTECTED_MESSAGE, JournalAction
 from secretariat.db.kept_versions import MissingActionsReport
+from secretariat.db.typed_values import TypedValue
 
 
 def list_report_actions(reports: Sequence[MissingActionsReport]) -> list[JournalAction]:
@@ -34,6 +42,26 @@ def format_headline(reports: Sequence[MissingActionsReport], workstation: str) -
     )
 
 
+def format_authors(reports: Sequence[MissingActionsReport]) -> str:
+    """Say who has how many actions to enter again."""
+    counts = Counter(action.actor or _("Someone else") for action in list_report_actions(reports))
+    return format_list(
+        [
+            ngettext(
+                "{name} has {count} action to enter again",
+                "{name} has {count} actions to enter again",
+                count,
+                name=name,
+            )
+            for name, count in counts.items()
+        ]
+    )
+
+
+def format_colleague_advice() -> str:
+    return _("Do not enter this work yourself: it would be counted twice.")
+
+
 def format_origin(report: MissingActionsReport) -> str:
     """Say where the other version was found, and whether it is kept."""
     if report.version_file is None:
@@ -53,17 +81,45 @@ def format_action_time(action: JournalAction, zone: tzinfo) -> str:
 
 
 def format_cause(report: MissingActionsReport) -> str:
-    """Say who worked at the same time, if someone did, and what to do."""
+    """Say who worked at the same time, if someone did, and how many actions each version has."""
+    cause = _("There are two versions of the association’s file.")
     if report.current_actors and report.current_actors[0] not in {action.actor for action in report.actions}:
-        return _(
-            "{name} worked at the same time, and that version was kept. Enter again here what is missing.",
-            name=report.current_actors[0],
-        )
-    return _("There are two versions of the association’s file. Enter the following actions again.")
+        cause = _("{name} worked at the same time, and that version was kept.", name=report.current_actors[0])
+    counts = ngettext(
+        "The current file has {count} new action, and the other version has {other}.",
+        "The current file has {count} new actions, and the other version has {other}.",
+        len(report.current_actors),
+        other=report.action_count,
+    )
+    return f"{cause} {counts}"
+
+
+def format_going_back_advice(report: MissingActionsReport) -> str:
+    if not report.current_actors:
+        return _("The quickest way is to go back to the other version. There will be nothing to enter again.")
+    return ngettext(
+        "The quickest way is to go back to the other version. Only {count} action by {names} will have to be entered "
+        "again.",
+        "The quickest way is to go back to the other version. Only {count} actions by {names} will have to be entered "
+        "again.",
+        len(report.current_actors),
+        names=format_list(list(dict.fromkeys(report.current_actors))),
+    )
+
+
+def format_typed_value(value: TypedValue) -> str:
+    return _("{name}: {value}", name=value.label, value=value.text or _("(cleared)"))
+
+
+def list_action_lines(action: JournalAction, reports: Sequence[MissingActionsReport]) -> list[str]:
+    """Return the details of an action, then what was typed."""
+    return [*list_action_details(action, reports), *map(format_typed_value, action.typed_values)]
 
 
 def list_action_details(action: JournalAction, reports: Sequence[MissingActionsReport]) -> list[str]:
     """Describe the records of an action, and mark those that seem to have been entered again."""
+    if action.message == PROTECTED_MESSAGE:
+        return [_("The current file is not protected. Choose File › Protect with a password.")]
     mark = _("✓ Probably entered again already")
     return [
         join_details(
@@ -73,8 +129,8 @@ def list_action_details(action: JournalAction, reports: Sequence[MissingActionsR
     ]
 
 
-def iter_number_sections(reports: Sequence[MissingActionsReport]) -> Iterator[tuple[str, list[str]]]:
-    """Yield (heading, sentences) for the numbers used twice, then for those that will be given again."""
+def iter_clashing_numbers(reports: Sequence[MissingActionsReport]) -> Iterator[tuple[str, list[str]]]:
+    """Yield (heading, sentences) for the numbers used twice, if any."""
     duplicates = [
         _(
             "{number}: “{lost}” in the other version, “{current}” in this file.",
@@ -87,6 +143,10 @@ def iter_number_sections(reports: Sequence[MissingActionsReport]) -> Iterator[tu
     ]
     if duplicates:
         yield _("Numbers used twice: replace any document that was already handed out"), duplicates
+
+
+def iter_reusable_numbers(reports: Sequence[MissingActionsReport]) -> Iterator[tuple[str, list[str]]]:
+    """Yield (heading, sentences) for the numbers that will be given again, if any."""
     if reusable := [record for report in reports for record in report.reusable_numbers]:
         lines = [join_details(record.title, record.description) for record in reusable]
         yield _("Numbers already used in the other version (risk of duplicates)"), lines
@@ -95,11 +155,13 @@ def iter_number_sections(reports: Sequence[MissingActionsReport]) -> Iterator[tu
 def format_reports(reports: Sequence[MissingActionsReport], workstation: str, zone: tzinfo) -> str:
     """Return the whole list as plain text."""
     lines = [f"{format_headline(reports, workstation)}."]
+    for heading, sentences in iter_clashing_numbers(reports):
+        lines += ["", heading, *(f"- {sentence}" for sentence in sentences), ""]
     for report in reports:
         lines.append(format_origin(report))
         for action in report.actions:
             lines.append(f"- {join_details(format_action_time(action, zone), action.actor, action.sentence)}")
-            lines += [f"    {detail}" for detail in list_action_details(action, reports)]
-    for heading, sentences in iter_number_sections(reports):
+            lines += [f"    {detail}" for detail in list_action_lines(action, reports)]
+    for heading, sentences in iter_reusable_numbers(reports):
         lines += ["", heading, *(f"- {sentence}" for sentence in sentences)]
     return "\n".join(lines)

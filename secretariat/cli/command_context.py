@@ -143,11 +143,17 @@ def _print_notices(changes: Changes) -> None:
 
 
 def _warn_of_missing_actions(app: Application) -> None:
-    if reports := app.store.list_missing_actions():
-        from secretariat.application.missing_actions_text import format_reports
+    reports = app.store.list_missing_actions()
+    if not reports:
+        return
+    from secretariat.application import missing_actions_text as text
+    from secretariat.application.collisions import select_reports
 
-        echo_error(format_reports(reports, app.store.workstation, app.zone))
+    if own := select_reports(app.store, reports, is_own=True):
+        echo_error(text.format_reports(own, app.store.workstation, app.zone))
         echo_error(_("Enter again what is missing. Then “check --acknowledge” stops this warning."))
+    if others := select_reports(app.store, reports, is_own=False):
+        echo_error(f"{text.format_authors(others)}. {text.format_colleague_advice()}")
 
 
 def add_command_group(commands: Any, name: str, help_text: str) -> Any:

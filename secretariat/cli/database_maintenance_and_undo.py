@@ -197,12 +197,16 @@ def check_database(context: CommandContext, arguments: Any) -> None:
 
     Raises ``UserError`` if the file or the minute book was altered.
     """
+    from secretariat.application.collisions import mark_reentered, select_reports
     from secretariat.application.integrity_checks import build_integrity_report
     from secretariat.db.kept_versions import acknowledge_reports
 
     store = context.app.store
     if arguments.acknowledge and store.file is not None:
-        acknowledge_reports(store.file, store.list_missing_actions())
+        missing = store.list_missing_actions()
+        if own := select_reports(store, missing, is_own=True):
+            mark_reentered(store, own)
+        acknowledge_reports(store.file, select_reports(store, missing, is_own=False))
     report = build_integrity_report(context.app)
     if arguments.json:
         echo_json(report)

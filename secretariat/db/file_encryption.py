@@ -29,6 +29,7 @@ from secretariat.db.checksum import write_checksum
 from secretariat.db.engines_and_file_checks import check_database_file, check_file_not_open, create_sqlite_engine
 from secretariat.db.errors import translating_database_errors
 from secretariat.db.file_lineage_check import are_different_associations, read_last_entry_key
+from secretariat.db.journal_actions import KEY_CHANGED_MESSAGE, PROTECTED_MESSAGE, UNPROTECTED_MESSAGE
 from secretariat.db.kept_versions import list_version_files
 from secretariat.db.key_history import FORMER_KEY, read_expected_identifier, remember_file_key, weakens_protection
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
@@ -36,10 +37,7 @@ from secretariat.db.seen_actions import rewrite_action_details
 from secretariat.db.verified_copy import copy_database, is_intact, translate_copy_error
 from secretariat.db.writer_note import check_no_other_writer
 
-_PROTECTED = N_("File protected by a password")
-_KEY_CHANGED = N_("Key of the file changed")
-_UNPROTECTED = N_("Password protection removed")
-KEY_MESSAGES = (_PROTECTED, _KEY_CHANGED, _UNPROTECTED)
+KEY_MESSAGES = (PROTECTED_MESSAGE, KEY_CHANGED_MESSAGE, UNPROTECTED_MESSAGE)
 _OPEN_ELSEWHERE = N_("“{name}” is open in another window. Close it there, then try again.")
 _SET_ASIDE_ENDING = rf"-(avant-\d{{4}}(-\d+)?|({BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*)"
 
@@ -86,10 +84,10 @@ def confirm_file_protection(file: Path, *, now: datetime, actor: str, workstatio
 def rewrite_under_key(file: Path, key: EncryptionKey | None, *, now: datetime, actor: str, workstation: str) -> None:
     """Rewrite a sound, closed file under ``key``, with a line in its history even if it had that key already."""
     old_key = read_file_key(file)
-    message = _PROTECTED
+    message = PROTECTED_MESSAGE
     values = {}
     if old_key is not None and old_key != key:
-        message = _UNPROTECTED if key is None else _KEY_CHANGED
+        message = UNPROTECTED_MESSAGE if key is None else KEY_CHANGED_MESSAGE
         values[FORMER_KEY] = old_key.identifier.hex()
     entry = insert(journal_entry).values(
         at=now,

@@ -19,6 +19,14 @@ from secretariat.core.locale_formatting import format_money, format_short_date, 
 from secretariat.db.change_journal import HistoryRow, unpack_row_values
 from secretariat.db.file_lineage_check import JournalEntryKey
 from secretariat.db.model_base import Record
+from secretariat.db.typed_values import TypedValue
+
+PROTECTED_MESSAGE = N_("File protected by a password")
+KEY_CHANGED_MESSAGE = N_("Key of the file changed")
+UNPROTECTED_MESSAGE = N_("Password protection removed")
+RESTORED_MESSAGE = N_("Backup restored")
+REENTERED_MESSAGE = N_("Missing actions entered again")  # its value « entries » lists their hashed keys
+LEGALLY_NUMBERED_TABLES = ("invoice", "tax_receipt")
 
 _ENTRIES = "SELECT id, at, seat, actor, kind, message, message_values FROM journal_entry ORDER BY id DESC"
 _CHANGES = "SELECT table_name, first_id, last_id, operation, after FROM journal_change WHERE entry_id = ?"
@@ -73,6 +81,7 @@ class JournalAction(HistoryRow):
 
     key: JournalEntryKey
     records: tuple[RecordDetail, ...]
+    typed_values: tuple[TypedValue, ...] = ()  # only in the report on a kept version
 
     @classmethod
     def from_values(cls, values: list[Any]) -> JournalAction:

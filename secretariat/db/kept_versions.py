@@ -7,13 +7,14 @@ actions come back. See decision 075.
 from __future__ import annotations
 
 import glob
+import json
 import logging
 import os
 import re
 import sqlite3
 from collections.abc import Iterable
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from itertools import groupby
 from pathlib import Path
@@ -32,6 +33,12 @@ from secretariat.db.file_lineage_check import (
     read_last_entry_key,
 )
 from secretariat.db.journal_actions import (
+    KEY_CHANGED_MESSAGE,
+    LEGALLY_NUMBERED_TABLES,
+    PROTECTED_MESSAGE,
+    REENTERED_MESSAGE,
+    RESTORED_MESSAGE,
+    UNPROTECTED_MESSAGE,
     JournalAction,
     RecordDetail,
     find_reentered,
@@ -39,11 +46,17 @@ from secretariat.db.journal_actions import (
     read_action_values,
 )
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
+from secretariat.db.typed_values import read_typed_values
 
 logger = logging.getLogger("secretariat")
 
 _SET_ASIDE_NAME = re.compile(r".+-(avant-(\d{4}|restauration-)|abîmé-).*")  # by an upgrade, a restore or a repair
-_ACTORS_SINCE = "SELECT actor FROM journal_entry WHERE id >= ? AND message != '' ORDER BY id"
+_ENTRIES_SINCE = "SELECT actor, message FROM journal_entry WHERE id >= ? ORDER BY id"
+_VALUES_OF_MESSAGE = "SELECT message_values FROM journal_entry WHERE message = ?"
+# Automatic entries, and those about the file itself.
+_NOT_TYPED = frozenset(
+    {"", PROTECTED_MESSAGE, KEY_CHANGED_MESSAGE, UNPROTECTED_MESSAGE, RESTORED_MESSAGE, REENTERED_MESSAGE}
+)
 _ACKNOWLEDGED_FILE = "acknowledged.txt"
 _MAX_ORIGIN_LENGTH = 80
 
@@ -66,6 +79,8 @@ class MissingActionsReport:
         reentered: The records that seem to have been typed again in the current file.
         current_actors: The author of each labelled action that only the current file has, oldest first.
         reusable_numbers: Records whose number the current file has not given yet.
+        action_count: How many actions there are to enter again, whoever made them.
+        follows_restore: Somebody chose the current file, by restoring it.
     """
 
     actions: tuple[JournalAction, ...]
@@ -75,6 +90,14 @@ class MissingActionsReport:
     origin: str = ""
     reentered: frozenset[RecordDetail] = frozenset()
     current_actors: tuple[str, ...] = ()
+    action_count: int = 0
+    follows_restore: bool = False
+
+    @property
+    def is_going_back_cheaper(self) -> bool:
+        """Return whether going back to the kept version leaves less to enter again, and overrules nobody's choice."""
+        can_go_back = self.version_file is not None and not self.follows_restore
+        return can_go_back and len(self.current_actors) < self.action_count
 
 
 def find_versions_folder(file: Path) -> Path:
@@ -118,14 +141,18 @@ def list_version_files(current: Path) -> list[Path]:
 
 
 def list_missing_actions(current: Path) -> list[MissingActionsReport]:
-    """Report the actions that a file lacks and that the user has not acknowledged; each is in one report only."""
+    """Report the actions that a file lacks and that nobody has acknowledged; each is in one report only."""
     folder = find_versions_folder(current)
+    versions = _list_versions(folder, current)
+    if not versions:
+        return []
     reported = read_acknowledged(folder)
+    reported |= _read_reentered(current, (action for _file, actions in versions for action in actions))
     reports = []
-    for version_file, actions in _list_versions(folder, current):
+    for version_file, actions in versions:
         new_actions = [action for action in actions if hash_name(action.key) not in reported]
-        if any(action.message for action in new_actions):
-            reports.append(_build_report(current, version_file, new_actions))
+        if _select_to_redo(current, new_actions):
+            reports.append(_build_report(current, version_file, new_actions, fork_id=actions[0].id))
             reported |= {hash_name(action.key) for action in new_actions}
     return reports
 
@@ -133,15 +160,15 @@ def list_missing_actions(current: Path) -> list[MissingActionsReport]:
 def list_other_versions(current: Path) -> list[MissingActionsReport]:
     """Report on every kept version that has actions which the file lacks, acknowledged or not, latest first."""
     reports = [
-        _build_report(current, version_file, actions)
+        _build_report(current, version_file, actions, fork_id=actions[0].id)
         for version_file, actions in _list_versions(find_versions_folder(current), current)
-        if any(action.message for action in actions)
+        if _select_to_redo(current, actions)
     ]
     return sorted(reports, key=lambda report: report.actions[-1].at, reverse=True)
 
 
 def acknowledge_reports(current: Path, reports: Iterable[MissingActionsReport]) -> None:
-    """Stop reporting the actions of these reports, through any version. Raises ``InfrastructureError``."""
+    """Stop reporting the actions of these reports on this computer. Raises ``InfrastructureError``."""
     acknowledge_entries(find_versions_folder(current), [action.key for report in reports for action in report.actions])
 
 
@@ -205,11 +232,38 @@ def _list_versions(folder: Path, current: Path) -> list[tuple[Path | None, list[
     return versions
 
 
-def _build_report(current: Path, version_file: Path | None, actions: list[JournalAction]) -> MissingActionsReport:
+def _read_reentered(current: Path, lacking: Iterable[JournalAction]) -> set[str]:
+    """Return the hashed keys of the entries that their author has entered again, on any computer."""
+    with raw_connection(current) as connection:
+        marks = [json.loads(values) for (values,) in connection.execute(_VALUES_OF_MESSAGE, (REENTERED_MESSAGE,))]
+    # What was entered again, then lost in its turn, must not be listed twice.
+    marks += [action.values for action in lacking if action.message == REENTERED_MESSAGE]
+    return {key for mark in marks for key in mark["entries"]}
+
+
+def _select_to_redo(current: Path, actions: list[JournalAction]) -> list[JournalAction]:
+    """Return the actions that a person can do again. A protection is one only if the file has lost it."""
+    ignored = _NOT_TYPED if read_file_key(current) else _NOT_TYPED - {PROTECTED_MESSAGE}
+    return [action for action in actions if action.message not in ignored]
+
+
+def _add_typed_values(version_file: Path | None, actions: list[JournalAction]) -> list[JournalAction]:
+    if version_file is None:
+        return actions
+    with raw_connection(version_file) as version:
+        return [
+            replace(action, typed_values=read_typed_values(version, action.id)) if action.kind == "do" else action
+            for action in actions
+        ]
+
+
+def _build_report(
+    current: Path, version_file: Path | None, actions: list[JournalAction], *, fork_id: int
+) -> MissingActionsReport:
     numbered = {(record.table, record.number): record for action in actions for record in action.records}
     duplicates, reusable = [], []
     with raw_connection(current) as connection:
-        actors = tuple(actor for (actor,) in connection.execute(_ACTORS_SINCE, (actions[0].id,)))
+        current_entries = connection.execute(_ENTRIES_SINCE, (fork_id,)).fetchall()
         records = [record for action in actions for record in action.records]
         reentered = frozenset(record for record in records if find_reentered(connection, record))
         for record in (record for record in numbered.values() if record.number):
@@ -220,12 +274,16 @@ def _build_report(current: Path, version_file: Path | None, actions: list[Journa
                 (other.name, other.cents, other.day) != (record.name, record.cents, record.day) for other in others
             ):
                 duplicates.append(DuplicateNumber(record, others[0]))
+    duplicates.sort(key=lambda duplicate: duplicate.lost.table not in LEGALLY_NUMBERED_TABLES)
+    to_redo = _select_to_redo(current, actions)
     return MissingActionsReport(
-        actions=tuple(action for action in actions if action.message),
+        actions=tuple(_add_typed_values(version_file, to_redo)),
+        action_count=len(to_redo),
         duplicate_numbers=tuple(duplicates),
         reusable_numbers=tuple(reusable),
         reentered=reentered,
-        current_actors=actors,
+        current_actors=tuple(actor for actor, message in current_entries if message not in _NOT_TYPED),
+        follows_restore=any(message == RESTORED_MESSAGE for _actor, message in current_entries),
         version_file=version_file,
         origin=version_file.stem.partition("-")[2] if version_file else "",
     )

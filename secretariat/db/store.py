@@ -318,7 +318,7 @@ class Store:
             permission = unit.find_permission()
             if not is_upkeep:
                 self.check_permission(permission)
-            if not unit.row_changes and unit.kind == "do" and unit.counter is None:
+            if not unit.row_changes and unit.kind == "do" and unit.counter is None and not unit.journal_entry_id:
                 session.commit()
                 return
             for hook in (*self.before_commit_hooks, *self.commit_validators):

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 from PySide6.QtCore import QObject, Qt, Signal
 
+from secretariat.core.i18n import _
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.registry import get_features
 from secretariat.core.roles import Permission
@@ -129,6 +130,12 @@ class UiContext:
     def find_refusal(self, permission: Permission | None) -> str:
         """Return why the user may not do what needs a permission, or "" if she may."""
         return self.app.store.find_refusal(permission) if self.app is not None and permission is not None else ""
+
+    def find_lasting_refusal(self, permission: Permission) -> str:
+        """Return a refusal for a text that stays on the screen, without saying who is working: she may leave."""
+        if self.app is not None and self.app.store.read_only_error is not None:
+            return _("You can only look for now.")
+        return self.find_refusal(permission)
 
     def can_write(self, permission: Permission) -> bool:
         return self.app is None or self.app.store.can_write(permission)

@@ -6,6 +6,7 @@ import shutil
 from pathlib import Path
 
 import pytest
+from PySide6.QtCore import QUrl
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QLabel
 
@@ -82,6 +83,38 @@ def test_the_list_names_who_else_worked_and_marks_what_was_entered_again(
     lines = dialog.reader.toPlainText().splitlines()
     dialog.reject()
     assert ["112,00" in line for line in lines if "déjà été saisi de nouveau" in line] == [True]
+
+
+def test_the_list_starts_with_the_cheaper_way_and_the_clashes_and_copies_a_value(dialog: MissingActionsDialog) -> None:
+    assert "1 nouvelle action, et l’autre version en contient 2" in dialog.subtitle.text()
+    assert dialog.advice.text().startswith("Le plus rapide est de revenir")
+    assert dialog.restore_button.y() < dialog.reader.y()
+    assert dialog.reader.toPlainText().startswith("Même numéro")
+    dialog.reader.anchorClicked.emit(QUrl("#0"))
+    assert f": {QGuiApplication.clipboard().text()}   Copier" in dialog.reader.toPlainText()
+    dialog.reject()
+
+
+def test_the_list_grows_with_a_window_that_was_small(window: MainWindow, dialog: MissingActionsDialog) -> None:
+    dialog.hide()
+    window.resize(window.minimumSize())
+    dialog.show()
+    height = dialog.height()
+    window.resize(1366, 768)
+    settle(window)
+    assert dialog.height() > height
+    dialog.reject()
+
+
+def test_the_colleague_is_told_who_has_work_to_enter_again(window: MainWindow, file: Path) -> None:
+    shutil.copy(make_colleague_version(file, 222, 223), file.with_stem("asso (conflit)"))
+    window.open_target(str(file))
+    (banner,) = find_shown(window, MissingActionsBanner)
+    assert banner.text.text() == "Paul a 2 actions à ressaisir"
+    assert find_shown(window, MissingActionsDialog) == []
+    banner.list_button.click()
+    find_shown(window, MissingActionsDialog)[0].hide_button.click()
+    assert find_shown(window, MissingActionsBanner) == []
 
 
 def test_going_back_keeps_the_replaced_version_in_the_settings_until_it_is_deleted(

@@ -9,6 +9,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QLabel
 
 from secretariat.db.shared_folder import start_sharing
+from secretariat.features.tasks.ui.shared.note_composer import NoteComposer
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.missing_actions_dialog import MissingActionsDialog
@@ -98,6 +99,10 @@ def test_the_second_volunteer_looks_then_starts_when_the_first_has_finished(
     banner = _get_banner(window)
     assert banner.text.text().startswith("Paul travaille dans ce fichier depuis")
     assert (banner.take_over_button.isVisible(), banner.work_button.isVisible()) == (True, False)
+    composer = NoteComposer(window.context)
+    composer.set_party(1)
+    assert composer.text.placeholderText() == "Pour l’instant, vous pouvez seulement consulter."
+    composer.deleteLater()
     paul.app.shared_folder.publish()
     _refresh(window, here).update_button.click()
     settle(window)

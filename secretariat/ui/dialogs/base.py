@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from PySide6.QtCore import QEvent, QObject, QSize, Qt, QTimer
+from PySide6.QtCore import QEvent, QObject, QSize, Qt, QTimer, Signal
 from PySide6.QtGui import (
     QHideEvent,
     QKeyEvent,
@@ -37,6 +37,8 @@ SHORT_WINDOW_HEIGHT = 600
 class DialogBackdrop(QWidget):
     """Dim the window behind a dialog, without intercepting the mouse."""
 
+    window_resized = Signal()
+
     def __init__(self, window: QWidget) -> None:
         super().__init__(window)
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
@@ -49,6 +51,7 @@ class DialogBackdrop(QWidget):
         """Keep the backdrop covering the window when the window is resized."""
         if event.type() == QEvent.Type.Resize and isinstance(watched, QWidget):
             self.setGeometry(watched.rect())
+            self.window_resized.emit()
         return False
 
     def paintEvent(self, event: QPaintEvent) -> None:
@@ -195,8 +198,14 @@ class ModalDialog(QDialog):
             self.move(window.mapToGlobal(window.rect().center()) - self.rect().center())
             if self._backdrop is None:
                 self._backdrop = DialogBackdrop(window)
+                self._backdrop.window_resized.connect(self._follow_window)
         elif self._preferred_size is not None:
             self.resize(self._preferred_size)
+
+    def _follow_window(self) -> None:
+        """Fit the dialog again, since at start-up it may open before the window has its full size."""
+        if self._preferred_size is not None and self.isVisible():
+            self._fit_to_window()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Keep the dialog centred when its content makes it grow."""

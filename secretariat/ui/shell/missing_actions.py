@@ -19,12 +19,18 @@ class MissingActionsBanner(ResultStrip):
     """Count the missing actions above every page, with a button that lists them."""
 
     def __init__(self, window: Any, reports: list[MissingActionsReport]) -> None:
-        from secretariat.application.missing_actions_text import format_headline
+        from secretariat.application import missing_actions_text as text
+        from secretariat.application.collisions import select_reports
 
-        # One kept version at a time, with the actions that no version holds.
-        reports = [reports[0], *(report for report in reports[1:] if report.version_file is None)]
-        headline = format_headline(reports, window.context.opened.store.workstation)
-        super().__init__("warn", headline, _("Look at the list, and enter again what is missing."))
+        store = window.context.opened.store
+        if own := select_reports(store, reports, is_own=True):
+            # One kept version at a time, with the actions that no version holds.
+            reports = [own[0], *(report for report in own[1:] if report.version_file is None)]
+            headline = text.format_headline(reports, store.workstation)
+            super().__init__("warn", headline, _("Look at the list, and enter again what is missing."))
+        else:
+            super().__init__("info", text.format_authors(reports), text.format_colleague_advice())
+        self.is_for_author = bool(own)
         self._window, self._reports = window, reports
         self.list_button = button(_("See the list"), "secondary", compact=True, on=self.show_list)
         self.add_action(self.list_button)
@@ -39,7 +45,7 @@ class MissingActionsBanner(ResultStrip):
 
 
 def show_missing_actions(window: Any) -> None:
-    """Look for unacknowledged missing actions in the background; show their banner and their list."""
+    """Look for missing actions in the background; show their banner and, to their author, their list."""
     app = window.context.app
     if app is None or app.store.file is None:
         return
@@ -49,7 +55,7 @@ def show_missing_actions(window: Any) -> None:
             hide_missing_actions(window)
             if reports:
                 banner = MissingActionsBanner(window, reports)
-                if QApplication.activeModalWidget() is None:
+                if banner.is_for_author and QApplication.activeModalWidget() is None:
                     banner.show_list()
 
     act(window.context, lambda _progress: app.store.list_missing_actions(), on_done=show, owner=window).hide_progress()

@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from html import escape
 from typing import Any
 
-from PySide6.QtCore import QSize, Signal
+from PySide6.QtCore import QSize, QUrl, Signal
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QTextBrowser, QWidget
 
 from secretariat.application import missing_actions_text as text
+from secretariat.application.collisions import mark_reentered, select_reports
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, join_details
 from secretariat.core.roles import Permission
 from secretariat.db.kept_versions import MissingActionsReport, acknowledge_reports, delete_version, keep_version
+from secretariat.db.typed_values import TypedValue
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
@@ -24,7 +26,7 @@ from secretariat.ui.widgets.table_column import TableColumn
 
 
 class MissingActionsDialog(ModalDialog):
-    """Show reports, of which only the first may have a kept version.
+    """Show reports, and the kept version of the first. Only the author is asked to enter the actions again.
 
     With ``settings``, the window from which an old list is looked at again, offer to delete instead of to acknowledge.
     """
@@ -33,45 +35,88 @@ class MissingActionsDialog(ModalDialog):
 
     def __init__(self, window: Any, reports: Sequence[MissingActionsReport], settings: QWidget | None = None) -> None:
         store = window.context.opened.store
-        super().__init__(
-            settings or window,
-            text.format_headline(reports, store.workstation),
-            text.format_cause(reports[0]),
-            size=QSize(820, 560),
-        )
+        is_author = bool(select_reports(store, reports, is_own=True))
+        title = text.format_headline(reports, store.workstation)
+        if settings is None and not is_author:
+            title = text.format_authors(reports)
+        subtitle = text.format_cause(reports[0]) if is_author else ""
+        super().__init__(settings or window, title, subtitle, size=QSize(880, 680))
         self._window, self._settings, self._reports, self._file = window, settings, reports, store.file
         self._version = reports[0].version_file
         self._actions, self._zone = text.list_report_actions(reports), window.context.zone
+        self._copiable_texts: list[str] = []
         self.reader = QTextBrowser()
+        self.reader.setOpenLinks(False)
+        self.reader.anchorClicked.connect(self._copy_value)
         self.reader.setAccessibleName(self.title.text())
         self.reader.document().setDocumentMargin(10)
         self.reader.setHtml(self._build_html())
         self.view_button = button(_("Look at the other version"), icon="search", compact=True, on=self.view_version)
-        self.restore_button = button(_("Go back to that version…"), "ghost", compact=True, on=self.restore_version)
+        may_go_back = self._version is not None and store.role.allows(Permission.ADMINISTRATION)
+        should_go_back = may_go_back and is_author and settings is None and reports[0].is_going_back_cheaper
+        self.restore_button = button(
+            _("Go back to that version…"),
+            "primary" if should_go_back else "ghost",
+            compact=not should_go_back,
+            on=self.restore_version,
+            needs=Permission.ADMINISTRATION,
+        )
+        advice = self._format_advice(should_go_back) if is_author else text.format_colleague_advice()
+        self.advice = label(advice, "strong", wrap=True)
         self.origin = label(text.format_origin(reports[0]), "small", wrap=True)
-        fill_layout(self.body, (self.reader, 1), self.origin, row(self.view_button, self.restore_button, None))
+        first_way = row((self.advice, 1))
+        other_ways = row(self.view_button, None)
+        (first_way if should_go_back else other_ways).insertWidget(1, self.restore_button)
+        fill_layout(self.body, first_way, (self.reader, 1), self.origin, other_ways)
+        set_shown(self.advice, settings is None)
         set_shown(self.view_button, self._version is not None)
-        set_shown(self.restore_button, self._version is not None and store.can_write(Permission.ADMINISTRATION))
+        set_shown(self.restore_button, may_go_back)
         self.print_button = button(_("Print…"), icon="printer", on=self.print_list)
         self.copy_button = button(_("Copy the list"), on=self.copy_list)
         for index, widget in enumerate((self.print_button, self.copy_button)):
             self.footer.insertWidget(index, widget)
-        if settings is None:
-            self.done_button = self.add_button(_("Everything is entered again"), on=self.acknowledge)
+        if settings is None and is_author:
+            self.done_button = self.add_button(
+                _("Everything is entered again"), on=self.acknowledge, needs=Permission.COMMON
+            )
+        elif settings is None:
+            self.hide_button = self.add_button(_("Hide this warning"), on=self.hide_warning)
         elif self._version is not None:
             self.delete_button = self.add_button(_("Delete that version…"), "danger", on=self.delete_version)
-        self.add_button(_("Close"), "primary", on=self.reject, is_default=True).setFocus()
+        close_kind = "secondary" if should_go_back else "primary"
+        self.add_button(_("Close"), close_kind, on=self.reject, is_default=True).setFocus()
+
+    def _format_advice(self, should_go_back: bool) -> str:
+        app = self._window.context.opened
+        advice = _("Enter the following actions again.")
+        if should_go_back:
+            advice = text.format_going_back_advice(self._reports[0])
+        if app.shared_folder is not None and not app.shared_folder.is_writer:
+            advice += " " + _("Wait for your turn first: this list will open again.")
+        return advice
 
     def _build_html(self) -> str:
         muted = f'style="color: {theme.current().color("text2").name()}"'
-        parts = []
+        parts = [f"{section}<hr>" for section in _build_sections(text.iter_clashing_numbers(self._reports))]
         for action in self._actions:
             author = join_details(text.format_action_time(action, self._zone), action.actor)
             details = "".join(f"<br>{escape(detail)}" for detail in text.list_action_details(action, self._reports))
+            details += "".join(map(self._build_value_html, action.typed_values))
             parts.append(f"<p><b>{escape(action.sentence)}</b>{details}<br><span {muted}>{escape(author)}</span></p>")
-        for heading, sentences in text.iter_number_sections(self._reports):
-            parts += [f"<hr><p><b>{escape(heading)}</b></p>", *(f"<p>{escape(line)}</p>" for line in sentences)]
+        parts += [f"<hr>{section}" for section in _build_sections(text.iter_reusable_numbers(self._reports))]
         return "".join(parts)
+
+    def _build_value_html(self, value: TypedValue) -> str:
+        line = "<br>" + escape(text.format_typed_value(value)).replace("\n", "<br>")
+        if not value.text:
+            return line
+        link = f'<a href="#{len(self._copiable_texts)}">{escape(_("Copy"))}</a>'
+        self._copiable_texts.append(value.text)
+        return f"{line} &nbsp; {link}"
+
+    def _copy_value(self, link: QUrl) -> None:
+        QGuiApplication.clipboard().setText(self._copiable_texts[int(link.fragment())])
+        self._window.context.notify(_("The text is copied. Close the list, then paste it with Ctrl+V."))
 
     def copy_list(self) -> None:
         workstation = self._window.context.opened.store.workstation
@@ -79,13 +124,13 @@ class MissingActionsDialog(ModalDialog):
         self._window.context.notify(_("The list is copied: paste it into an e-mail or a document."))
 
     def print_list(self) -> None:
-        rows = [
+        rows = _list_section_rows(text.iter_clashing_numbers(self._reports))
+        rows += [
             (text.format_action_time(action, self._zone) if not index else "", action.actor if not index else "", line)
             for action in self._actions
-            for index, line in enumerate((action.sentence, *text.list_action_details(action, self._reports)))
+            for index, line in enumerate((action.sentence, *text.list_action_lines(action, self._reports)))
         ]
-        for heading, sentences in text.iter_number_sections(self._reports):
-            rows += [(heading if not index else "", "", line) for index, line in enumerate(sentences)]
+        rows += _list_section_rows(text.iter_reusable_numbers(self._reports))
         columns = (
             TableColumn(key="at", title=lambda: _("Date"), text=lambda line: line[0], width=170),
             TableColumn(key="actor", title=lambda: _("Who"), text=lambda line: line[1], width=110),
@@ -95,7 +140,14 @@ class MissingActionsDialog(ModalDialog):
         preview_list_print(self._window.context, self, table)
 
     def acknowledge(self) -> None:
-        """Stop reporting these actions, and say where their list stays."""
+        """Tell every computer that these actions were entered again, and say where their list stays."""
+        store = self._window.context.opened.store
+        self._change(
+            lambda: mark_reentered(store, self._reports), _("The list stays in Settings › Backups › Other versions.")
+        )
+
+    def hide_warning(self) -> None:
+        """Stop reporting a colleague's actions on this computer; she is still asked on hers."""
         self._change(
             lambda: acknowledge_reports(self._file, self._reports),
             _("The list stays in Settings › Backups › Other versions."),
@@ -150,3 +202,14 @@ class MissingActionsDialog(ModalDialog):
         self.reject()
         if self._settings is not None and self._settings.window() is not self._window:
             self._settings.window().close()
+
+
+def _build_sections(sections: Iterable[tuple[str, list[str]]]) -> list[str]:
+    return [
+        f"<p><b>{escape(heading)}</b></p>" + "".join(f"<p>{escape(line)}</p>" for line in lines)
+        for heading, lines in sections
+    ]
+
+
+def _list_section_rows(sections: Iterable[tuple[str, list[str]]]) -> list[tuple[str, str, str]]:
+    return [("" if index else heading, "", line) for heading, lines in sections for index, line in enumerate(lines)]

@@ -11,11 +11,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.application import Application
+from secretariat.bootstrap import open_association
 from secretariat.core.clock import FixedClock
-from secretariat.core.errors import ValidationError
+from secretariat.core.errors import OperationCancelledError, ValidationError
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
 from secretariat.core.questions import answering
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.change_feed import Changes
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.models import Association
@@ -99,6 +101,20 @@ def test_the_lines_add_up_to_the_net_of_the_whole(amounts: list[Decimal], taxati
     assert (sum(compute_net_amounts(amounts, nothing, taxation, euro)),) == compute_net_amounts(
         [sum(amounts)], nothing, taxation, euro
     )
+
+
+def test_an_invoice_needs_a_confirmation_after_working_anyway(app: Application, members: dict[str, int]) -> None:
+    settle(app, siret=SIRET)
+    forced = open_association(app.store.target, Settings(actor="Paul"), clock=app.clock, takes_over=True)
+    with answering(lambda question: "deux fois" in question.title):
+        pay(forced, members["Écume"], "200")
+        with pytest.raises(OperationCancelledError):
+            issue(forced, members["Écume"])
+    assert numbers(app) == []
+    with answering(lambda _question: False):
+        issue(forced, members["Écume"])
+    forced.close_without_backup()
+    assert numbers(app) == ["FAC-2027-0001"]
 
 
 def test_an_invoice_states_all_that_the_law_asks(app: Application, members: dict[str, int]) -> None:

@@ -163,7 +163,7 @@ class PaymentBatchView(QWidget):
         self._lists.setCurrentIndex(1 if lines else 0)
         prompt = _("Type the start of the name on the first cheque")
         prompt = prompt if is_cheques else _("Type the start of the first payer’s name")
-        self.empty.set_texts(self._context.find_refusal(Permission.MONEY) or prompt)
+        self.empty.set_texts(self._context.find_lasting_refusal(Permission.MONEY) or prompt)
         count = ngettext("{count} cheque", "{count} cheques", len(lines))
         count = count if is_cheques else ngettext("{count} payment", "{count} payments", len(lines))
         keys = _("↓: go to the list · Del: delete the line · F2: edit it") if lines else ""

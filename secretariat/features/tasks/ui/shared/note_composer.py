@@ -180,7 +180,7 @@ class NoteComposer(Panel):
     def set_party(self, party_id: int | None, name: str = "", *, is_archived: bool = False) -> None:
         """Switch to another party and load its draft; its contacts are set separately."""
         self._name = name
-        disabled_reason = _("Record archived") if is_archived else self._context.find_refusal(Permission.COMMON)
+        disabled_reason = _("Record archived") if is_archived else self._context.find_lasting_refusal(Permission.COMMON)
         self.text.setPlaceholderText(disabled_reason or _("Note a call, a task…"))
         self.is_writable = party_id is not None and not disabled_reason
         self.setEnabled(self.is_writable)

@@ -1,0 +1,62 @@
+"""Decide who enters lost actions again, store that she has, and warn of numbers that may clash (decision 075)."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from secretariat.core.errors import OperationCancelledError
+from secretariat.core.i18n import _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.roles import Permission
+from secretariat.db.file_lineage_check import hash_name
+from secretariat.db.journal_actions import LEGALLY_NUMBERED_TABLES, REENTERED_MESSAGE, JournalAction
+from secretariat.db.kept_versions import MissingActionsReport, acknowledge_reports
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import WriteUnit
+
+
+def select_reports(
+    store: Store, reports: Sequence[MissingActionsReport], *, is_own: bool
+) -> list[MissingActionsReport]:
+    """Reduce reports to the user's own actions, or to those of other people."""
+    selected = []
+    for report in reports:
+        if actions := tuple(action for action in report.actions if _is_own(store, action) == is_own):
+            selected.append(replace(report, actions=actions))
+    return selected
+
+
+def _is_own(store: Store, action: JournalAction) -> bool:
+    if action.workstation.partition(" ")[0] == store.workstation:
+        return True
+    return bool(store.person) and action.actor == store.person  # she may have changed computers
+
+
+def mark_reentered(store: Store, reports: Sequence[MissingActionsReport]) -> None:
+    """Store in the association that these actions were entered again. Raises ``ReadOnlyError`` out of turn."""
+    assert store.file is not None
+    store.check_permission(Permission.COMMON)
+    keys = [hash_name(action.key) for report in reports for action in report.actions]
+    with store.write_upkeep(REENTERED_MESSAGE, entries=keys) as unit:
+        unit.is_undoable = False
+        unit.journal_entry_id = unit.write_journal()
+    acknowledge_reports(store.file, reports)
+
+
+def confirm_numbered_documents(unit: WriteUnit) -> None:
+    """Ask before an invoice or a tax receipt is issued while somebody else may be giving the same number."""
+    if not any(change.table in LEGALLY_NUMBERED_TABLES and change.operation == "insert" for change in unit.row_changes):
+        return
+    question = ActionQuestion(
+        title=_("This number may be given twice"),
+        text=_(
+            "You chose “Work anyway”. If someone else issues an invoice or a tax receipt meanwhile, two documents will "
+            "have the same number. Check with the others first."
+        ),
+        proposed=_("Issue anyway"),
+        alternative=_("Issue later"),
+        highlights_alternative=True,
+    )
+    if chooses_alternative(question):
+        raise OperationCancelledError

@@ -1,0 +1,84 @@
+"""After a collision, one person enters the lost work again, once, with what she had typed."""
+
+from __future__ import annotations
+
+import shutil
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+
+from secretariat.bootstrap import open_association
+from secretariat.core.encryption import EncryptionKey
+from secretariat.core.workstation_settings import load_settings
+from secretariat.db.file_encryption import change_file_key
+from secretariat.db.kept_versions import keep_version, list_missing_actions
+from secretariat.features.members.models import Party
+from secretariat.features.tasks.models import Task
+from tests.helpers.cli.runner import Run
+from tests.helpers.versions import create_small_association, make_colleague_version, on_other_computer
+
+pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+
+
+@pytest.fixture
+def file(run: Run, tmp_path: Path) -> Path:
+    return create_small_association(run, tmp_path / "drive")
+
+
+def replace_keeping_conflicted_copy(file: Path, winner: Path) -> None:
+    file.rename(file.with_stem("asso (conflit)"))
+    shutil.copy(winner, file)
+
+
+def test_only_the_author_is_asked_and_her_answer_reaches_the_colleague(file: Path, run: Run) -> None:
+    theirs = make_colleague_version(file, 222)
+    run("--db", file, "dues", "pay", "0001", 111, "--credit")
+    replace_keeping_conflicted_copy(file, theirs)
+    with on_other_computer():
+        warning = run("--db", file, "check").err
+    assert "a 1 action à ressaisir" in warning
+    assert "Saisissez de nouveau" not in warning
+    warning = run("--db", file, "check", "--acknowledge").err
+    assert warning.index("Même numéro") < warning.index("Paiement de 111")
+    assert "Le numéro Reçu" not in warning
+    with on_other_computer():
+        assert run("--db", file, "check").err == ""
+
+
+def test_a_colleague_who_hides_the_warning_does_not_answer_for_the_author(file: Path, run: Run) -> None:
+    theirs = make_colleague_version(file, 222)
+    run("--db", file, "dues", "pay", "0001", 111, "--credit")
+    replace_keeping_conflicted_copy(file, theirs)
+    with on_other_computer():
+        run("--db", file, "check", "--acknowledge")
+        assert run("--db", file, "check").err == ""
+    assert "Saisissez de nouveau" in run("--db", file, "check").err
+
+
+def test_the_list_gives_the_values_that_were_typed(file: Path, run: Run) -> None:
+    run("--db", file, "finance", "account", "add", "Livret", "--kind", "bank")
+    run("--db", file, "finance", "category", "add", "Partitions", "--kind", "expense")
+    theirs = make_colleague_version(file, 222)
+    assert run("--db", file, "finance", "expense", "48,50", "--account", "Livret", "--category", "Partitions").code == 0
+    app = open_association(file, load_settings())
+    with app.store.write("Record changed") as unit:
+        party = unit.get(Party, 1)
+        party.phone = "+33612345678"
+        party.extra = {"Pupitre": "Alto"}
+        unit.add(Task(text="Rappeler lundi", author="Marie"))
+    app.close()
+    replace_keeping_conflicted_copy(file, theirs)
+    warning = " ".join(run("--db", file, "check").err.split())
+    for typed in ("Compte : Livret", "Catégorie : Partitions", "06 12 34 56 78", "Pupitre : Alto", "Rappeler lundi"):
+        assert typed in warning
+
+
+def test_a_protection_is_listed_only_while_the_file_has_none(file: Path) -> None:
+    theirs = make_colleague_version(file)
+    key = EncryptionKey.generate()
+    change_file_key(theirs, key, now=datetime.now(UTC), actor="Paul", workstation="paul")
+    keep_version(theirs, file)
+    assert len(list_missing_actions(file)) == 1
+    change_file_key(file, key, now=datetime.now(UTC), actor="Marie", workstation="marie")
+    assert list_missing_actions(file) == []
