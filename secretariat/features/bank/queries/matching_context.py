@@ -61,6 +61,7 @@ from secretariat.features.ledger.queries.accounts import (
 )
 from secretariat.features.ledger.queries.allocations import load_credits, original_payment_id, select_splits
 from secretariat.features.ledger.queries.invoices import select_invoiced
+from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules import (
     LATEST,
@@ -72,7 +73,7 @@ from secretariat.features.ledger.rules import (
     ReceivableKind,
     TransactionKind,
 )
-from secretariat.features.members.models import Contact, Membership, Party
+from secretariat.features.members.models import Contact, Guardianship, Membership, Party
 from secretariat.features.members.queries import select_absorbed_ids
 from secretariat.features.members.queries.former_identities import load_former_identities
 
@@ -191,7 +192,7 @@ def _load_online_balances(session: Session, accounts: Mapping[int, Counterpart])
 
 
 def _iter_members(session: Session, since: date) -> Iterator[MatchableMember]:
-    """Yield the members, and the other parties who owe, are owed, are registered or have paid since a date."""
+    """Yield the members, their guardians, and others who owe, are owed, are registered or have paid since a date."""
     people: defaultdict[int, list[str]] = defaultdict(list)
     emails: defaultdict[int, list[str]] = defaultdict(list)
     former = load_former_identities(session)
@@ -211,12 +212,18 @@ def _iter_members(session: Session, since: date) -> Iterator[MatchableMember]:
         | exists().where(Registration.organisation_id == Party.id)
         | exists().where(Registration.person_id == Party.id, Registration.receivable_id.is_not(None))
     )
+    children = PayingAdults(session).group_children(since)
+    # A guardian known only as « Mme Robin » would match everybody of that name.
+    is_guardian = Party.id.in_(select(Guardianship.guardian_id)) & (Party.first_name != "")
     query = select(Party.id, Party.name, Party.short_name, Party.parent_id, is_member, Party.iban, Party.email)
-    query = query.where(is_member | has_money, Party.id.not_in(select_absorbed_ids())).order_by(Party.id)
+    query = query.where(is_member | has_money | is_guardian, Party.id.not_in(select_absorbed_ids())).order_by(Party.id)
     for id_, name, short_name, parent_id, has_membership, *identifiers in session.execute(query):
         known_by = (*identifiers, *emails[id_], *former.emails.get(id_, ()))
         names, former_names = tuple(people[id_]), former.names.get(id_, ())
-        yield MatchableMember(id_, name, short_name, parent_id, names, known_by, bool(has_membership), former_names)
+        child_ids = tuple(children.get(id_, ()))
+        yield MatchableMember(
+            id_, name, short_name, parent_id, names, known_by, bool(has_membership), former_names, child_ids
+        )
 
 
 def _iter_receivables(

@@ -378,7 +378,7 @@ def _are_distinct_members(candidates: Sequence[MemberCandidate]) -> bool:
         len(
             {
                 candidate.name_match.word_indexes
-                if candidate.name_match and not candidate.paid_on
+                if candidate.name_match and not (candidate.paid_on or candidate.guardian)
                 else candidate.party_id
                 for candidate in candidates
             }

@@ -276,6 +276,7 @@ class _Matcher:
         """Build a classed share; an income is put under its payer, if the line identifies exactly one."""
         share = build_category_share(amount, counterpart, label)
         payers = [candidate for candidate in candidates if candidate.is_payer and candidate.party_id > 0]
+        payers = [payer for payer in payers if not payer.guardian]
         payers = [payer for payer in payers if payer.name_match] or payers
         if amount < 0 or counterpart.account_kind or len(payers) != 1:
             return share

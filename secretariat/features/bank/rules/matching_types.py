@@ -86,6 +86,7 @@ class MatchableMember(NamedTuple):
     identifiers: tuple[str, ...] = ()
     is_member: bool = True
     former_names: tuple[str, ...] = ()
+    child_ids: tuple[int, ...] = ()  # of the minors whose guardian this is
 
 
 class MatchableDue(NamedTuple):

@@ -1,4 +1,4 @@
-"""Identify the members behind a bank line by due reference, known payer, name or company group."""
+"""Identify the members behind a bank line by due reference, known payer, name, guardian or company group."""
 
 from __future__ import annotations
 
@@ -23,6 +23,7 @@ from secretariat.features.bank.rules.matching_types import CERTAIN_SCORE, Clue, 
 
 _IDENTIFIER_SCORE, _USUAL_PAYER_SCORE, _QUOTED_SCORE, _GROUP_SCORE, _MISQUOTED_SCORE = 88, 84, 82, 66, 72
 _CONFIRMATION_BONUS, _BENEFICIARY_BONUS = 3, 7
+_GUARDIAN_SCORE = 82
 _MAX_MEMBERS = 12  # per payer or per group
 _NAME_MESSAGES = {
     FULL_NAME_SCORE: N_("“{name}” is in the description"),
@@ -43,13 +44,14 @@ class MemberCandidate:
     paid_on: date | None = None
     is_chosen: bool = False
     relative: str = ""
+    guardian: str = ""  # set if the line comes from this member's guardian
     score: int = 0
 
     @property
     def is_payer(self) -> bool:
         """Return whether there is evidence for this member beyond a reference, which may be mistyped."""
         is_named = self.name_match is not None and self.name_match.score > PARTIAL_NAME_SCORE
-        return is_named or self.is_identified or self.is_chosen or self.paid_on is not None
+        return is_named or self.is_identified or self.is_chosen or self.paid_on is not None or bool(self.guardian)
 
     @property
     def clues(self) -> tuple[Clue, ...]:
@@ -63,6 +65,8 @@ class MemberCandidate:
             )
         elif self.is_identified:
             clues.append(Clue(ClueTopic.PAYER, "for", N_("is in the member’s record")))
+        elif self.guardian:
+            clues.append(Clue(ClueTopic.PAYER, "for", N_("{name}, legal guardian"), {"name": self.guardian}))
         elif self.relative:
             clues.append(Clue(ClueTopic.PAYER, "open", N_("of the same group as {name}"), {"name": self.relative}))
         if self.name_match is not None:
@@ -136,6 +140,9 @@ class PayerIndex:
         payers = [candidate for candidate in candidates.values() if candidate.is_payer]
         for payer in payers:
             member = self.members[payer.party_id]
+            for child_id in member.child_ids:
+                if child_id in self.members:
+                    get_candidate(child_id).guardian = member.name
             group = self._groups[member.parent_id or member.id]
             for party_id in group if len(group) <= _MAX_MEMBERS else ():
                 if party_id != member.id:
@@ -160,6 +167,7 @@ def _score_candidate(candidate: MemberCandidate, name_indexes: list[frozenset[in
         else _GROUP_SCORE
         if candidate.relative
         else 0,
+        _GUARDIAN_SCORE if candidate.guardian else 0,
         candidate.name_match.score if candidate.name_match else 0,
         0 if not candidate.quoted else _MISQUOTED_SCORE if is_misquoted else _QUOTED_SCORE,
     ]

@@ -40,3 +40,11 @@ class PayingAdults:
             return None
         born_on, guardian = self._by_child[party_id]
         return None if is_adult(born_on, paid_on) else guardian
+
+    def group_children(self, paid_on: date) -> dict[int, list[int]]:
+        """Return the ids of those who are children on a date, by the id of their guardian."""
+        children: dict[int, list[int]] = {}
+        for child_id in filter(None, self._by_child):
+            if guardian := self.find(child_id, paid_on):
+                children.setdefault(guardian.party_id, []).append(child_id)
+        return children
