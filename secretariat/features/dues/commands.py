@@ -12,6 +12,7 @@ from typing import NamedTuple
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
+from secretariat.features.dues.rows import SeasonDraft
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.pricing import LateJoining
@@ -71,12 +72,16 @@ class SaveScale:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StartSeason:
-    """Set all the rates of the season that starts in ``year``, before or after it began; None leaves a part as is."""
+    """Set all the rates of the season that starts in ``year``, before or after it began; None leaves a part as is.
+
+    ``shown`` is the season from which the user started, so that a colleague's later change is not overwritten.
+    """
 
     year: int
     rates: tuple[Rate, ...]
     activities: tuple[PricedActivity, ...] | None = None
     late_joining: LateJoining | None = None
+    shown: SeasonDraft | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

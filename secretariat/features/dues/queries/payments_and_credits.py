@@ -66,8 +66,9 @@ from secretariat.features.ledger.queries.allocations import (
 from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.rules import LATEST, ZERO, CategoryKey, ReceivableKind, TransactionKind
-from secretariat.features.members.models import HouseholdMember, Membership, Party
+from secretariat.features.members.models import Guardianship, HouseholdMember, Membership, Party
 from secretariat.features.members.queries.households import load_housemates
+from secretariat.features.members.rules.age import is_adult
 
 _MAX_BANKS, _RECENT_PAYMENT_COUNT = 12, 2_000
 _PAYMENT_COLUMNS = (
@@ -179,9 +180,12 @@ def load_payment_rows(
     """
     currency = load_currency(session)
     slip, payment = alias(DepositSlip, "slip"), alias(Payment, "original")
+    guardian = alias(Party, "guardian")
     query = (
-        select(*_PAYMENT_COLUMNS, Party.name, Party.sort_key, slip.number)
+        select(*_PAYMENT_COLUMNS, Party.name, Party.sort_key, slip.number, Party.born_on, guardian.name)
         .outerjoin(Party, Party.id == Payment.party_id)
+        .outerjoin(Guardianship, Guardianship.minor_id == Party.id)
+        .outerjoin(guardian, guardian.id == Guardianship.guardian_id)
         .outerjoin(slip, slip.id == Payment.slip_id)
         .order_by(Payment.paid_on.desc(), Payment.id.desc())
     )
@@ -240,9 +244,13 @@ def load_payment_rows(
         name,
         sort_key,
         deposit_slip,
+        born_on,
+        guardian_name,
     ) in session.execute(query):
         member_number = number_of.get(party_id or 0, "")
         name = name or payer
+        if guardian_name is None or is_adult(born_on, paid_on):
+            guardian_name = ""
         paid = tuple(build_payment_part(part, key) for key, part in amounts_by_payment.get(id_, {}).items() if part)
         allocated_to = ", ".join(part.reference for part in paid if part.reference)
         rows.append(
@@ -252,6 +260,7 @@ def load_payment_rows(
                 party_id=party_id,
                 member_number=member_number,
                 name=name,
+                guardian=guardian_name,
                 sort_key=sort_key or sort_name(payer),
                 number=number,
                 paid_on=paid_on,
@@ -276,6 +285,7 @@ def load_payment_rows(
                 refunds=refunds.get(id_, ()),
                 search_key=search_key(
                     name,
+                    guardian_name,
                     member_number,
                     number,
                     means_name,

@@ -297,6 +297,12 @@ class PaymentRow:
     refunds: tuple[RefundRow, ...] = ()
     is_waiting: bool = False  # a cheque ready for deposit and on no slip yet
     parts: tuple[PaymentPart, ...] = ()
+    guardian: str = ""  # of a member who was a child on that day
+
+    @property
+    def paid_by(self) -> str:
+        """Return the payer's name: for a child, the guardian's followed by the child's."""
+        return f"{self.guardian} ({self.name})" if self.guardian else self.name
 
     @property
     def gift(self) -> Decimal:

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
+from operator import attrgetter
 
 from sqlalchemy import func, select
 
-from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.money import check_amount
 from secretariat.core.text_normalization import normalize
@@ -113,6 +114,7 @@ class RateActions(BaseService):
         with self._store.write("") as unit, following_prices(unit):
             period = load_season_to_price(unit, command.year)
             unit.label(N_("Rates of {year} saved"), year=period.label)
+            _check_not_stale(unit, command)
             write_rates(unit, command.rates, period)
             if command.activities is not None:
                 write_activities(unit, command.activities, period.year)
@@ -132,6 +134,18 @@ def load_season_to_price(unit: WriteUnit, year: int | None) -> MembershipPeriod:
     if period.ends_on < today:
         raise UserError(N_("The {year} season is over. Its rates can no longer be changed."), year=period.label)
     return period
+
+
+def _check_not_stale(unit: WriteUnit, command: StartSeason) -> None:
+    """Refuse to overwrite prices that were saved since the user began. A new season has no version to compare."""
+    if command.shown is None:
+        return
+    current = load_season_draft(unit.session, load_today(unit), command.year)
+    get_prices = attrgetter("rates", "activities", "late_joining")
+    if get_prices(current) not in (get_prices(command.shown), get_prices(command)):
+        raise StaleRecordError(
+            N_("These rates were changed in the meantime. Click “Cancel”, then make your change again.")
+        )
 
 
 def _write_late_joining(scale: Scale, rule: LateJoining) -> None:

@@ -83,6 +83,8 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
         TableColumn(
             key="name",
             title=lambda: _("Paid by"),
+            text=lambda row: row.paid_by,
+            tip=lambda row: row.paid_by,
             sort=lambda row: row.sort_key,
             kind="strong",
             width=180,

@@ -108,7 +108,7 @@ class SeasonPricesForm(QWidget):
             self._reveal_activities()
         if rule.prorata is not Prorata.NONE:
             self._reveal_late_joining()
-        self._saved = replace(self.build_command(), year=season.period.year)
+        self._saved = replace(self.build_command(), year=season.period.year, shown=season)
         for before, after in pairwise(self.list_tab_stops()):
             QWidget.setTabOrder(before, after)
         self.changed.emit()

@@ -2,6 +2,7 @@
 
 # ruff: noqa: F811
 
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -123,3 +124,17 @@ def test_the_scale_editor_keeps_a_discount_from_a_date_and_opens_activities(
     dialog.submit()
     qtbot.waitUntil(lambda: bool(app.dues.activities(2027)))
     assert not app.dues.activities(2026)
+
+
+def test_a_new_season_saved_by_a_colleague_is_not_overwritten(
+    qtbot: QtBot, app: Application, context: UiContext, view: RatesView
+) -> None:
+    season = app.dues.season_draft()
+    dialog = NewSeasonDialog(view, context, season)
+    dialog.open()
+    theirs = tuple(replace(rate, amount=rate.amount + 5) for rate in season.rates)
+    app.dues.start_season(StartSeason(year=season.period.year, rates=theirs))
+    dialog.submit()
+    qtbot.waitUntil(dialog.prices.strip.isVisible)
+    assert app.dues.rates(season.period.starts_on) == theirs
+    dialog.reject()
