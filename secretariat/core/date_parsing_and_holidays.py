@@ -93,6 +93,8 @@ _WEEKDAY_NAMES = (
 
 _USUAL = re.compile(r"(\d\d)/(\d\d)/(\d{4})", re.ASCII)
 _ISO = re.compile(r"(\d{4})[-/.](\d{1,2})[-/.](\d{1,2})", re.ASCII)
+# Read day first, these eight digits would give a year before 1300.
+_COMPACT_ISO = re.compile(r"((?:19|20)\d\d)(0[1-9]|1[0-2])(\d\d)", re.ASCII)
 _NUMERIC = re.compile(r"(\d{1,2})[-/. ](\d{1,2})(?:[-/. ](\d{4}|\d{2}))?", re.ASCII)
 _COMPACT = re.compile(r"(\d{2})(\d{2})(\d{4}|\d{2})?", re.ASCII)
 _WEEKDAY_BEFORE = re.compile(r"(?:le )?([a-z]{2,})\.?[ ,]+(?=\d)", re.ASCII)
@@ -141,7 +143,7 @@ def _parse_date_text(text: str, tense: DateTense, today: date, *, require_year: 
         if day.weekday() != weekday:
             raise _build_weekday_error(day, weekday)
         return day
-    match = _ISO.fullmatch(typed)
+    match = _ISO.fullmatch(typed) or _COMPACT_ISO.fullmatch(typed)
     if match:
         return _build_date(int(match[1]), int(match[2]), int(match[3]), text)
     match = _NUMERIC.fullmatch(typed) or _COMPACT.fullmatch(typed)

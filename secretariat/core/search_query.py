@@ -179,6 +179,8 @@ def _parse_cached(text: str, _language: str) -> SearchQuery:
         phone_digits = word.text if word.is_open and len(word.text) >= _MIN_PHONE_DIGITS else ""
         # « 06.12 » may be a date or a phone number
         readings = (*(_list_date_spellings(*day) if day else ()), *_list_amount_readings(folded))
+        if folded.isdecimal() and folded != word.text:  # the zeros of a licence number are no international prefix
+            readings = (*readings, (folded,))
         term = QueryTerm((word,), synonyms=readings)
         return SearchQuery(
             text=text,

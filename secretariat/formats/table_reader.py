@@ -19,7 +19,7 @@ from secretariat.formats.header_detection import HeaderLayout, find_header_layou
 from secretariat.formats.legacy_office_file_validation import is_safe_ole_file
 from secretariat.formats.spreadsheetml_and_html_reader import NAMESPACE, read_html_table, read_spreadsheetml
 from secretariat.formats.statements.format_detection import detect_statement_format
-from secretariat.formats.table_types import ParsedTable, Row, UnreadableFileError, pack_rows
+from secretariat.formats.table_types import ZIP_SIGNATURES, ParsedTable, Row, UnreadableFileError, pack_rows
 from secretariat.formats.workbook_reader import (
     build_damaged_workbook_error,
     build_locked_workbook_error,
@@ -43,7 +43,7 @@ _MAX_COLUMNS = 2_000  # limited because each column is compared with all the oth
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _OLE_ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
 _OLE_WORD = "WordDocument".encode("utf-16-le")
-_PICTURES = (b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"BM", b"II*\0", b"MM\0*", b"\0\0\0\x18ftyp", b"\0\0\0\x1cftyp")
+_PICTURES = (b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"II*\0", b"MM\0*", b"\0\0\0\x18ftyp", b"\0\0\0\x1cftyp")
 _ARCHIVES = (b"7z\xbc\xaf", b"Rar!", b"\x1f\x8b", b"BZh", b"\xfd7zXZ")
 _HTML = re.compile(
     r"\s*(?:<\?xml[^>]*>\s*)?(?:<!--.*?-->\s*)*<(?:!doctype\s+html|html|head|meta|body|table|style|div)\b",
@@ -82,7 +82,7 @@ def read_table(
     unread: list[str] = []
     warnings: list[str] = []
     name = used_encoding = used_delimiter = ""
-    if data.startswith(b"PK"):
+    if data.startswith(ZIP_SIGNATURES):
         kind = detect_zip_workbook_format(data)
         rows, name, worksheet_names, unread = read_workbook(data, sheet, warnings)
     elif data.startswith(_OLE):
@@ -136,7 +136,7 @@ def open_raw_rows(data: bytes, file_name: str) -> Callable[[], Iterable[Row]]:
 
     Text files are split lazily. Raises like ``read_table``.
     """
-    if data.startswith((b"PK", _OLE)) or _is_xml(data) or _HTML.match(data[:2_000].decode("latin-1")):
+    if data.startswith((*ZIP_SIGNATURES, _OLE)) or _is_xml(data) or _HTML.match(data[:2_000].decode("latin-1")):
         rows = read_table(data, file_name=file_name, has_header=False).rows
         return lambda: rows
     _check_may_be_table(data, file_name)
@@ -210,7 +210,8 @@ def _check_may_be_table(data: bytes, file_name: str) -> None:
         raise UnreadableFileError(
             N_("“{file}” is a PDF: ask for the list as a spreadsheet (CSV, XLSX or ODS)."), file=name
         )
-    if data.startswith(_PICTURES) or (data.startswith(b"RIFF") and data[8:12] == b"WEBP"):
+    is_bitmap = data.startswith(b"BM") and b"\0" in data[:18]
+    if is_bitmap or data.startswith(_PICTURES) or (data.startswith(b"RIFF") and data[8:12] == b"WEBP"):
         raise UnreadableFileError(
             N_("“{file}” is a picture: ask for the list as a spreadsheet (CSV, XLSX or ODS)."), file=name
         )

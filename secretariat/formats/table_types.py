@@ -10,6 +10,9 @@ from typing import NamedTuple
 
 from secretariat.core.errors import UserError
 
+ZIP_SIGNATURES = (b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08")
+"""First bytes of an archive or an office file. « PK » alone may begin a text."""
+
 _CELL_SEPARATOR = "`"  # needs no escaping in JSON and is rare in data
 
 

@@ -14,7 +14,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import SandboxProcess, WorkerDiedError, run_in_sandbox
 from secretariat.formats.rfc3161_timestamp_reader import read_stamp
-from secretariat.formats.table_types import UnreadableFileError
+from secretariat.formats.table_types import ZIP_SIGNATURES, UnreadableFileError
 
 _TIMEOUT_S = 30
 _MAX_CHARACTERS = 1_000_000  # per document: about one book
@@ -123,7 +123,7 @@ def _iter_nested_files(data: bytes, bytes_left: int) -> Iterator[tuple[str, byte
     import zipfile
     from email import message_from_bytes, policy
 
-    if data.startswith(b"PK"):
+    if data.startswith(ZIP_SIGNATURES):
         archive = zipfile.ZipFile(io.BytesIO(data))
         for entry in archive.infolist():
             bytes_left -= entry.file_size
@@ -154,7 +154,7 @@ def _iter_raw_pages(data: bytes) -> Iterator[str]:
     if data[:1024].lstrip().startswith(b"%PDF-"):
         # Join the lines that the PDF layout broke in mid-sentence.
         yield from (re.sub(r"(?<![.!?:\r])\r?\n(?=[a-zà-ÿ])", " ", text) for _kind, text in _iter_pdf_pages(data))
-    elif data.startswith(b"PK"):
+    elif data.startswith(ZIP_SIGNATURES):
         archive = zipfile.ZipFile(io.BytesIO(data))
         names = archive.namelist()
         if sum(entry.file_size for entry in archive.infolist()) > _MAX_UNPACKED_BYTES:
@@ -187,7 +187,7 @@ def _extract_xml_pages(xml: bytes) -> list[str]:
 def _iter_worksheet_texts(data: bytes) -> Iterator[str]:
     from secretariat.formats.workbook_reader import detect_zip_workbook_format, read_workbook
 
-    if data.startswith(b"PK"):
+    if data.startswith(ZIP_SIGNATURES):
         detect_zip_workbook_format(data)  # rejects ZIP bombs
     for name in read_workbook(data)[2]:
         yield "\n".join(" ; ".join(filter(None, row.cells)) for row in read_workbook(data, name)[0])

@@ -10,6 +10,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from html import unescape
 
+from secretariat.formats.table_types import ZIP_SIGNATURES
+
 _WORKSHEET_TAG = re.compile(r"<(?:\w+:)?sheet\b[^>]*>")
 _RELATION = re.compile(r"<(?:\w+:)?Relationship\b[^>]*>")
 _ATTRIBUTE = re.compile(r'([\w:]+)="([^"]*)"')
@@ -42,7 +44,7 @@ class WorksheetMetadata:
 
 def read_worksheet_metadata(data: bytes, worksheet: str) -> WorksheetMetadata:
     """Read the hidden rows, highlights and other metadata of an XLSX or ODS sheet; empty for XLS."""
-    if not data.startswith(b"PK"):
+    if not data.startswith(ZIP_SIGNATURES):
         return WorksheetMetadata()
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
         if "content.xml" in archive.namelist():

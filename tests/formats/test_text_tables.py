@@ -322,3 +322,8 @@ def test_a_line_of_thousands_of_cells_is_refused_before_each_is_judged() -> None
     """A damaged web page made an import think for minutes."""
     with pytest.raises(UnreadableFileError, match="5003"):
         read_table(("Nom;Ville\nAlpha;Pau" + ";" * 5_001 + "x\n").encode())
+
+
+@pytest.mark.parametrize("header", ["BMX", "PK_ADHERENT"])
+def test_text_that_starts_like_a_picture_or_an_archive_is_read(header: str) -> None:
+    assert read_table(f"{header};Nom;Prénom\n1;Roux;Léa\n".encode()).headers == (header, "Nom", "Prénom")

@@ -98,3 +98,7 @@ def test_marks_lie_in_their_text_in_order(text: str, typed: str) -> None:
     ends = [end for mark in build_excerpt(f"{text} {typed}", parse_search_query(typed)).marks for end in mark]
     assert ends == sorted(ends)
     assert all(end >= 0 for end in ends)
+
+
+def test_a_number_that_starts_with_two_zeros_is_also_sought_as_typed() -> None:
+    assert parse_search_query("00123456").terms[0].synonyms == (("00123456",),)

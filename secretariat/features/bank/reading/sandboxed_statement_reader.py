@@ -29,7 +29,7 @@ from secretariat.formats.statements.statement_types import (
     StatementStart,
 )
 from secretariat.formats.table_reader import compute_header_signature, open_raw_rows
-from secretariat.formats.table_types import Row, UnreadableFileError
+from secretariat.formats.table_types import ZIP_SIGNATURES, Row, UnreadableFileError
 
 _BLOCK_SIZE = 2_000
 _SAMPLE_ROWS = 3_000
@@ -106,7 +106,7 @@ def _build_reader(
         else open_raw_rows(data, file_name)
     )
     lacks_final_newline = (
-        not kind and not data.startswith((b"PK", b"\xd0\xcf")) and data.rstrip(b"\0")[-1:] not in b"\r\n>"
+        not kind and not data.startswith((*ZIP_SIGNATURES, b"\xd0\xcf")) and data.rstrip(b"\0")[-1:] not in b"\r\n>"
     )
     detector = StatementColumnDetector(
         list(islice(rows(), _SAMPLE_ROWS)), next(iter(deque(rows(), 1)), None) if lacks_final_newline else None
