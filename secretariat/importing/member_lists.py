@@ -29,6 +29,7 @@ ADDRESS_KEYS = ("street", "building", "locality", "postcode", "city", "country")
 _PHONES = ("phone", "mobile")
 _CHOICE_KEYS = ("state", "kind", "function")
 _PARENT_WORDS = frozenset(("maman", "mere", "papa", "pere"))
+_CLUB_WORDS = frozenset(("association", "club"))
 _PERSON_WORDS = frozenset(("individu", "person", "personne", "user", "utilisateur"))
 _CONTACT_WORDS = frozenset(word for word, subject in SUBJECT_BY_WORD.items() if subject is Subject.CONTACT)
 _ORDER_HEADERS = frozenset(("referencecommande", "formule", "montantadhesion"))
@@ -62,6 +63,8 @@ class MemberListRules:
         self._read_ambiguous_headers()
         self._read_parent_header()
         self._read_role_headers()
+        if not self._has_only_persons and not self._find("name"):
+            self._find_club()
         if not self._has_only_persons and not self._find("name"):
             self._find_organisation()
         self._pair_lone_names()
@@ -149,12 +152,13 @@ class MemberListRules:
 
     def _read_parent_header(self) -> None:
         """Read « Parent » as a guardian in a list of persons. Among companies it is their group."""
-        lists_persons = self._find("first_name", "born_on") and not self._find("name", *_FIRM_FACTS)
+        has_persons = self._find("first_name", "full_name", "listed_name", "born_on")
+        lists_persons = has_persons and not self._find("name", *_FIRM_FACTS)
         for column in self._columns:
             if column.key != "parent" or "parent" not in column.words or column.words & ORGANISATION_WORDS:
                 continue
             names_persons = lists_persons and not are_mostly(is_organisation_name, column.cells)
-            if self._has_only_persons or names_persons or are_people(column.cells):
+            if self._has_only_persons or names_persons or (self._find("born_on") and are_people(column.cells)):
                 column.key = ""
                 column.subject = Subject.GUARDIAN
                 column.qualifier |= {"parent"}
@@ -167,6 +171,27 @@ class MemberListRules:
             is_name = words <= {"personne", "entreprise", "enfant", "si", "mineur", "name"} or are_people(column.cells)
             if is_role and is_name and (not column.cells or are_mostly(cells.is_text, column.cells)):
                 column.key, column.evidence = "full_name", Evidence.UNDERSTOOD
+
+    def _find_club(self) -> None:
+        """Read « Club » as the member if the lines are about clubs, and not about the players of several clubs."""
+        titled = (column for column in self._columns if column.words & _CLUB_WORDS)
+        club = next((column for column in titled if column.words - _CLUB_WORDS <= {"nom"}), None)
+        if club is None or not (club.is_full and are_distinct(club.cells) and are_mostly(cells.is_text, club.cells)):
+            return
+        if self._find("born_on") or any("licence" in column.words for column in self._columns):
+            return
+        reaching = [column for column in self._columns if column.key in (*ADDRESS_KEYS, *_PHONES, "email", "number")]
+        details = [column for column in reaching if column.words & _CLUB_WORDS]
+        has_contact = any(column.words & _CONTACT_WORDS for column in self._columns)
+        is_first = all(club.index <= person.index for person in self._find(*_PERSON_NAMES))
+        is_numbered = "number" in list_neighbour_keys(self._columns, club)
+        is_expected = self._member_kind is MemberKind.ORGANISATIONS
+        if not is_first or not (details or has_contact or is_numbered or is_expected):
+            return
+        club.assign("name", Evidence.UNDERSTOOD if details else Evidence.VAGUE)
+        for column in details:
+            if column.qualifier <= _CLUB_WORDS:
+                column.assign(column.key)
 
     def _find_organisation(self) -> None:
         """Read « Nom du garage » as the organisation, beside a SIREN or the name of its contact."""
@@ -273,6 +298,7 @@ class MemberListRules:
         for column in self._find("name"):
             count = len(column.cells)
             are_clubs = count >= 2 * _MAX_USUAL_CONTACTS and len(set(column.cells)) * _MAX_USUAL_CONTACTS < count
+            are_clubs = are_clubs or (are_constant(column.cells) and bool(self._find("born_on")))
             are_clubs = are_clubs and bool(has_personal_ids) and not self._find("siret")
             if persons and (self._has_only_persons or are_clubs or are_constant(column.cells, 11)):
                 column.key = ""

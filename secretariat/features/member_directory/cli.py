@@ -142,7 +142,7 @@ def add_commands(commands: Any) -> None:
     import_parser.add_argument("source", metavar="SOURCE")
     import_parser.add_argument("--dry-run", action="store_true", help=_("show the changes without saving them"))
     import_parser.add_argument("--map", action="append", default=[], metavar="HEADER=field", dest="mapping")
-    households_help = _("accept the proposed households, and split the lines that name two people")
+    households_help = _("accept the proposed households and guardians, and split the lines that name two people")
     import_parser.add_argument("--households", action="store_true", help=households_help)
     rate_help = _("say what an unknown rate is: Family=90/household creates it, Teen=Reduced uses an existing one")
     import_parser.add_argument("--rate", action="append", default=[], metavar=_("NAME=…"), dest="rates", help=rate_help)
@@ -383,7 +383,7 @@ def _iter_import_notes(report: ImportReport, arguments: Any, paid_on: date) -> I
             yield _("The rate “{name}” does not exist yet. Use --rate to say what it is.", name=question.name)
     yield from (_("Line {line}: {reason}", line=proposal.line, reason=proposal.text) for proposal in report.proposals)
     if report.proposals and not arguments.households:
-        yield _("These households are only proposed. Run the command again with --households to accept them.")
+        yield _("These family ties are only proposed. Run the command again with --households to accept them.")
     if report.new_fields:
         yield _("New custom fields: {names}.", names=", ".join(report.new_fields))
     if report.payments.count and arguments.dues:

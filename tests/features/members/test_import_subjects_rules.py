@@ -141,3 +141,34 @@ def test_town_of_something_else_is_not_where_a_person_lives() -> None:
 )
 def test_deciding_column_is_found_in_other_words(header: str, first: str, second: str, key: str) -> None:
     assert _detect(f"Nom;Prénom;{header}", f"Aubert;Alice;{first}", f"Caron;Paul;{second}").keys[2] == key
+
+
+@pytest.mark.parametrize("kind", [MemberKind.PERSONS, MemberKind.BOTH])
+@pytest.mark.parametrize("header", ["Parent", "Parents", "Parent 1"])
+def test_parent_of_a_person_is_the_guardian(header: str, kind: MemberKind) -> None:
+    assert _detect(f"Nom;Prénom;{header}", "Roux;Léa;Isabelle Roux", kind=kind).roles == {2: ColumnRole.GUARDIAN}
+
+
+def test_parent_of_a_company_is_its_group() -> None:
+    assert _detect("Société;Parent", "Néotech;Pierre Fabre", "Le Relais;Yves Rocher").keys == ("name", "parent")
+
+
+@pytest.mark.parametrize("header", ["Club", "Association", "Nom du club"])
+def test_club_with_its_number_and_a_correspondent_is_the_member(header: str) -> None:
+    mapping = _detect(
+        f"Numéro;{header};Email officiel club;Nom;Prénom;Email principal correspondant",
+        "512341;Étoile des Marais;512341@example.org;ROUSSEL;Hélène;helene@example.org",
+        "512342;Football Club Bressan;512342@example.org;BENALI;Karim;karim@example.org",
+    )
+    assert mapping.keys == ("number", "name", "email", "last_name", "first_name", "contact.1.email")
+
+
+def test_club_of_players_is_not_the_member() -> None:
+    assert "name" not in _detect("Licence;Club;Nom;Prénom", "5123;ES Marais;Roux;Anne", "5124;FC Bresse;Roy;Luc").keys
+    lines = [f"Roux;{name};01/02/2016;Groupe de Niort" for name in ("Léa", "Tom", "Zoé")]
+    assert "name" not in _detect("Nom;Prénom;Date de naissance;Structure.Nom", *lines).keys
+
+
+def test_date_of_eight_digits_may_start_with_the_year() -> None:
+    drafts = _parse("Nom;Prénom;Date de naissance", "Roux;Léa;19600102", "Roy;Luc;20101112", "Guy;Eva;19101960")
+    assert [draft.values["born_on"] for draft in drafts] == [date(1960, 1, 2), date(2010, 11, 12), date(1960, 10, 19)]

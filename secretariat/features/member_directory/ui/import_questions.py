@@ -183,19 +183,23 @@ class ImportRateQuestions(_ScrollingPanel):
 
 
 class ImportProposalList(_ScrollingPanel):
-    """List the proposed households as tick boxes, none of which is ticked at first."""
+    """List the proposed households and guardians as tick boxes, none of which is ticked at first."""
 
     def __init__(self) -> None:
         self.accept_all = button(_("Accept all"), icon="check", compact=True)
-        heading = label(_("Tick the people who live together."), "strong", wrap=True)
-        heading.setToolTip(_("A household gets one letter, and pays a household rate only once."))
-        super().__init__([heading, self.accept_all], row_height=28, max_rows=4)
+        self._instruction = label("", "strong", wrap=True)
+        self._instruction.setToolTip(_("A household gets one letter, and pays a household rate only once."))
+        super().__init__([self._instruction, self.accept_all], row_height=28, max_rows=4)
         self.boxes: dict[str, QCheckBox] = {}
         self._ticks: dict[str, bool] = {}
         self._accepts_all = False
         self.accept_all.clicked.connect(self._tick_all)
 
     def show_proposals(self, proposals: Sequence[ImportProposal]) -> None:
+        if any(proposal.is_guardian for proposal in proposals):
+            self._instruction.setText(_("Tick the family ties that are right."))
+        else:
+            self._instruction.setText(_("Tick the people who live together."))
         if [proposal.key for proposal in proposals] != list(self.boxes):
             self.boxes = {proposal.key: self._build_box(proposal.key) for proposal in proposals}
             self._show_rows(list(self.boxes.values()))

@@ -30,6 +30,7 @@ from secretariat.features.members.importing.household_detection import (
     iter_probable_households,
 )
 from secretariat.features.members.importing.imported_line_draft import MemberImportDraft
+from secretariat.features.members.importing.order_columns import OrderColumns
 from secretariat.features.members.importing.rows import Difference, ImportAnswers, ImportProposal
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person_values
@@ -37,7 +38,7 @@ from secretariat.features.members.mutations.households import group_into_househo
 from secretariat.features.members.queries import select_absorbed_ids, select_current_memberships
 from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids
 from secretariat.features.members.rules import ENDED, PartyKind
-from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
+from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_minor, is_younger_than
 from secretariat.features.members.rules.field_definitions_and_defaults import PARTY_FACTS
 from secretariat.features.members.rules.name_parsing import split_full_name
 
@@ -45,6 +46,14 @@ _RESIDENT_KEYS = tuple(spec.name for spec in fields(Resident) if spec.name in PA
 _EMAIL = re.compile(r"[^\s(),;]+@[^\s(),;]+")
 _PHONE = re.compile(r"\+?\d[\d .-]{7,}\d")
 _RELATION = re.compile(r"\(.*?\)|\b(?:(?:sa|son|ses|la|le|les) )?(?:m[eè]re|p[eè]re|maman|papa|parents?)\b", re.I)
+_CHILD_RATE = re.compile(
+    r"\b(?:ado|adolescent|baby|enfant|eveil|jeune|junior|mineur|u ?1?\d)e?s?\b|(?:moins de|-) ?1[0-8] ans"
+)
+_PAYER_KEYS = {
+    ColumnRole.GUARDIAN: "payer_last_name",
+    ColumnRole.GUARDIAN_FIRST_NAME: "payer_first_name",
+    ColumnRole.GUARDIAN_EMAIL: "payer_email",
+}
 _NO_NAME = frozenset(("", "non", "oui", "x", "majeur", "majeure", "adulte", "aucun", "neant", "lui meme", "elle meme"))
 
 
@@ -76,6 +85,7 @@ class FamilyLinks:
         self._probable, self._accepted = PersonGroups(by_household.values()), PersonGroups(by_household.values())
         self._guarded = set(load_guardian_ids(session))
         self._guardians: dict[int, int | NewContact] = {}
+        self._listed_guardians: dict[int, NewContact] = {}  # as written on each child's line
         self._persons_by_name: dict[str, list[Resident]] = defaultdict(list)
         self.proposals: list[ImportProposal] = []
 
@@ -112,8 +122,52 @@ class FamilyLinks:
             return False
         guardian, is_complete = self._parse_guardian(cells, child)
         if guardian is not None and ref not in self._guarded:
-            self._guardians[ref] = self._find_person(guardian, child) or guardian
+            self._plan_guardian(child, guardian)
+        elif ref < 0 and not child.email and (email := cells.get(ColumnRole.GUARDIAN_EMAIL)):
+            # The address of a parent who is not named is still the way to reach the child.
+            with suppress(UserError), self._drafts[ref].edit_values():
+                self._drafts[ref].values["email"] = check_email(email)
         return is_complete
+
+    def _plan_guardian(self, child: Resident, guardian: NewContact) -> None:
+        self._guardians[child.ref] = self._find_person(guardian, child) or guardian
+        self._listed_guardians[child.ref] = guardian
+
+    def propose_payers(self, lines: Mapping[int, Sequence[str]], columns: OrderColumns) -> None:
+        """Propose each payer as the guardian of the children who have none. ``lines`` holds cells by reference."""
+        children = [
+            self._persons[ref] for ref, cells in lines.items() if self._is_child(ref, columns.get_cell(cells, "rate"))
+        ]
+        # Parents often type a child's name as the payer's.
+        child_names = {name_key(child.first_name + child.last_name) for child in children}
+        child_names |= {name_key(child.last_name + child.first_name) for child in children}
+        families: dict[tuple[str, str], tuple[NewContact, list[Resident]]] = {}
+        for child in children:
+            if child.ref in self._guarded or child.ref in self._guardians:
+                continue
+            cells = {role: columns.get_cell(lines[child.ref], key) for role, key in _PAYER_KEYS.items()}
+            payer, _is_complete = self._parse_guardian(cells, child)
+            if payer and name_key(payer.name) not in child_names:
+                families.setdefault((name_key(payer.name), payer.email.lower()), (payer, []))[1].append(child)
+        for payer, paid_for in families.values():
+            self._propose_payer(payer, paid_for)
+
+    def _is_child(self, ref: int, rate: str) -> bool:
+        """Return whether a person is a minor or, without a date of birth, has a child's rate."""
+        if born_on := self._persons[ref].born_on:
+            return is_minor(born_on, self._today)
+        return bool(_CHILD_RATE.search(normalize(rate)))
+
+    def _propose_payer(self, payer: NewContact, children: Sequence[Resident]) -> None:
+        line = min(self._drafts[child.ref].line for child in children)
+        names = format_list([child.name for child in children])
+        text = _("{payer} (payer): legal guardian of {names}", payer=payer.name, names=names)
+        key = f"guardian:{line}"
+        is_accepted = self._answers.accepts(key)
+        self.proposals.append(ImportProposal(key=key, line=line, text=text, is_accepted=is_accepted, is_guardian=True))
+        if is_accepted:
+            for child in children:
+                self._plan_guardian(child, payer)
 
     def _parse_guardian(self, cells: Mapping[ColumnRole, str], child: Resident) -> tuple[NewContact | None, bool]:
         """Return the person in cells such as « Marc LOUVEL (père) 06 12… », and whether nothing else is in them."""
@@ -150,7 +204,7 @@ class FamilyLinks:
             person
             for key in dict.fromkeys(map(name_key, names))
             for person in self._persons_by_name.get(key, ())
-            if person.ref != child.ref
+            if person.ref != child.ref and not _is_other_family(guardian, child, person.email, person)
         ]
         if len(namesakes) > 1:
             emails = {child.email, guardian.email} - {""}
@@ -238,21 +292,43 @@ class FamilyLinks:
         for group in self._accepted.list_groups():
             if group != self._existing.get(min(group)):
                 group_into_household(unit, [new_ids.get(ref, ref) for ref in group])
-        created: dict[tuple[str, ...], int] = {}
+        created: dict[tuple[str, ...], list[tuple[Party, Resident]]] = defaultdict(list)
         for ref, guardian in self._guardians.items():
             if isinstance(guardian, int):
-                guardian_id = new_ids.get(guardian, guardian)
+                party = unit.get(Party, new_ids.get(guardian, guardian))
             else:
                 child = self._persons[ref]
                 # Two « Mme MARTIN » are one person only if their children live together.
                 home = "" if guardian.first_name else guardian.email or child.street or str(ref)
-                key = (name_key(guardian.name), home)
-                if key not in created:
-                    values = build_person_values(0, guardian)
-                    del values["id"]
-                    created[key] = unit.add(Party(**values)).id
-                guardian_id = created[key]
-            set_guardian(unit, new_ids.get(ref, ref), guardian_id)
+                party = _find_or_add_guardian(unit, guardian, child, created[name_key(guardian.name), home])
+            if listed := self._listed_guardians.get(ref):
+                party.email = party.email or listed.email
+                if not party.mobile and party.phone != listed.mobile:
+                    party.mobile = listed.mobile
+            set_guardian(unit, new_ids.get(ref, ref), party.id)
+
+
+def _find_or_add_guardian(
+    unit: WriteUnit, guardian: NewContact, child: Resident, namesakes: list[tuple[Party, Resident]]
+) -> Party:
+    """Return the guardian among the ``namesakes`` just created, each with a child, or add one to them."""
+    for party, other_child in namesakes:
+        if not _is_other_family(guardian, child, party.email, other_child):
+            return party
+    values = build_person_values(0, guardian)
+    del values["id"]
+    party = unit.add(Party(**values))
+    namesakes.append((party, child))
+    return party
+
+
+def _is_other_family(guardian: NewContact, child: Resident, email: str, relative: Resident) -> bool:
+    """Return whether a guardian's namesake, who has ``email`` and is or lives with ``relative``, is somebody else."""
+    if not guardian.email or email.lower() in ("", guardian.email.lower()):
+        return False
+    if child.street and relative.street:
+        return name_key(child.street) != name_key(relative.street)
+    return name_key(child.last_name) != name_key(relative.last_name)
 
 
 def format_person_name(draft: MemberImportDraft) -> str:

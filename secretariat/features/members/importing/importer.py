@@ -464,6 +464,8 @@ class MemberImporter:
                     self._pop_extra(draft, position)
                     if not is_used and any(map(str.isalnum, cell)):
                         draft.add_note(get_column_title(self._source.table, position), cell)
+        if "payer_last_name" in self._orders.positions:
+            links.propose_payers({ref: self._get_cells(index) for ref, index in indexes.items()}, self._orders)
         # A couple that was split by an earlier import, and has parted since, is only proposed again.
         split_lines = {proposal.line for proposal in self._split_proposals}
         couples = [

@@ -20,6 +20,7 @@ _HEADERS = {
     "gift": re.compile(r"(?:montant (?:du )?)?don(?: supplementaire| libre)?"),
     "payer_first_name": re.compile(r"prenom payeur"),
     "payer_last_name": re.compile(r"nom payeur"),
+    "payer_email": re.compile(r"(?:e ?)?mail payeur"),
 }
 _MONEY_KEYS = ("order", "method", "price", "promo_code", "promo", "gift")
 _GIFT_RATE = re.compile(r"dons?\b(?!.*(?:adhesion|cotisation))")

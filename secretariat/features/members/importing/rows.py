@@ -91,12 +91,13 @@ class RateQuestion:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImportProposal:
-    """Offer to group persons into a household, or to split a line into two people. ``text`` is translated."""
+    """Offer to make a household, to name a guardian, or to split a line into two people. ``text`` is translated."""
 
     key: str
     line: int
     text: str
     is_accepted: bool
+    is_guardian: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
