@@ -233,7 +233,9 @@ class _Salvager:
         for _kind, _name, sql in (item for item in schema if item[0] != "table"):
             self._new.execute(sql)
         for name, last in self._last_ids.items():  # never reuse an id, even that of a lost row
-            self._new.execute("UPDATE sqlite_sequence SET seq = max(seq, ?) WHERE name = ?", (last, name))
+            raised = self._new.execute("UPDATE sqlite_sequence SET seq = max(seq, ?) WHERE name = ?", (last, name))
+            if not raised.rowcount:  # SQLite lists a table only once it has had a row
+                self._new.execute("INSERT INTO sqlite_sequence (seq, name) VALUES (?, ?)", (last, name))
 
     def _salvage_table(self, old: _DamagedFile, backup: sqlite3.Connection | None, table: str) -> None:
         gaps: list[Gap] = []
@@ -249,7 +251,7 @@ class _Salvager:
             self.copied += restored
             self._from_backup.update((table, row[0]) for row in backup_rows)
             end = min(last, self._last_ids.get(table, first - 1))  # the highest id ever assigned
-            self._count_lost(table, end - first + 1 - restored)
+            self._count_lost(table, end - max(first, 1) + 1 - restored)  # ids start at 1
             # the loss cannot be counted
             if table not in self._last_ids and not (self._last_ids and self._has_sequence(table)):
                 self.lost[table] += 0

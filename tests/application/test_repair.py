@@ -418,3 +418,14 @@ def test_a_file_with_a_trigger_is_restored_from_the_last_backup_without_one(file
     assert find_intact_backup(file) == clean
     restore_backup(clean.path, file, now=NOW)
     assert len(_names(file)) == ROWS
+
+
+@plain_only
+def test_the_ids_of_a_table_that_was_wholly_lost_are_not_given_again(file: Path) -> None:
+    with closing(connect_to_file(file)) as connection:
+        query = "SELECT rootpage FROM sqlite_master WHERE name = ?"
+        (root,) = connection.execute(query, (Category.__tablename__,)).fetchone()
+    _zero(file, page=root - 1)
+    assert repair_file(file, now=NOW).missing == ROWS
+    with closing(Store.open(file)) as store, store.write("Added") as unit:
+        assert unit.add(Category(name="Nouvelle")).id == ROWS + 1
