@@ -5,9 +5,9 @@ from __future__ import annotations
 import html
 import re
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
@@ -22,6 +22,7 @@ _MAX_UNPACKED_BYTES = 200_000_000
 _MAX_NESTED_FILES = 10_000
 # closes a slide paragraph, cell or property
 _CELL = re.compile(rb"</(?:a:p|si|c|comment|(?:dc|cp|meta):[\w-]+)>")
+_OFFICE_PARTS = frozenset({"[Content_Types].xml", "word/document.xml", "content.xml"})
 _MESSAGE = re.compile(rb"[\w-]+:")
 
 
@@ -31,6 +32,13 @@ class ExtractedText:
 
     pages: tuple[str, ...]
     stamped: tuple[str, ...]
+
+
+class FileText(NamedTuple):
+    """Hold a file's text. It is not complete for an image, a scan, a PDF form, or a locked or damaged part."""
+
+    text: str
+    is_complete: bool
 
 
 def extract_text_and_stamps(source: Path | bytes, progress: Progress | None = None) -> ExtractedText:
@@ -56,7 +64,7 @@ def extract_text_and_stamps(source: Path | bytes, progress: Progress | None = No
 
 def stream_text_and_stamps(data: bytes) -> Iterator[tuple[str, str]]:
     """Yield ("page", text) for a PDF or e-mail, or ("stamp", digest). Runs in the sandbox process."""
-    if data[:1024].lstrip().startswith(b"%PDF-"):
+    if _is_pdf(data):
         yield from _iter_pdf_pages(data)
     elif (digest := read_stamp(data)) is not None:
         yield "stamp", digest
@@ -87,38 +95,78 @@ def extract_document_pages(contents: Iterable[bytes], progress: Progress | None 
             process.close()
 
 
-def extract_all_text(content: bytes) -> str:
+def extract_all_text(content: bytes) -> FileText:
     """Return all the text of a file and its nested files, in no particular order, using the sandbox."""
-    texts: list[str] = []
-    with suppress(WorkerDiedError, UserError):
-        texts.extend(run_in_sandbox(f"{__name__}:stream_nested_texts", content, seconds=_TIMEOUT_S))
-    return "\n".join(texts)
+    parts: list[tuple[str, bool]] = []
+    try:
+        parts.extend(run_in_sandbox(f"{__name__}:stream_nested_texts", content, seconds=_TIMEOUT_S, keep_alive=True))
+    except (WorkerDiedError, UserError):
+        parts.append(("", False))
+    return FileText("\n".join(text for text, _is_read in parts), all(is_read for _text, is_read in parts))
 
 
-def stream_nested_texts(data: bytes) -> Iterator[str]:
-    """Yield the names and texts of a file and its nested files, skipping damaged ones.
-
-    Runs in the sandbox process.
-    """
-    waiting, bytes_left = [("", data)], _MAX_UNPACKED_BYTES
+def stream_nested_texts(data: bytes) -> Iterator[FileText]:
+    """Yield the name and text of a file and of each nested file. Runs in the sandbox process."""
+    waiting: list[tuple[str, bytes | None, bool]] = [("", data, False)]
+    bytes_left = _MAX_UNPACKED_BYTES
     for _count in range(_MAX_NESTED_FILES):
         if not waiting:
             return
-        name, content = waiting.pop()
-        texts = [name]
-        with suppress(Exception):
-            texts.extend(
-                _extract_xml_pages(_CELL.sub(b"\n", content)) if name.endswith(".xml") else _iter_raw_pages(content)
-            )
-        with suppress(Exception):
-            for entry in _iter_nested_files(content, bytes_left):
-                waiting.append(entry)
-                bytes_left -= len(entry[1])
-        yield from (text.encode("utf-8", "replace").decode() for text in texts)
+        name, content, is_office_part = waiting.pop()
+        if not content:
+            yield FileText(_replace_surrogates(name), content is not None)
+            continue
+        text, is_read = _read_own_text(name, content)
+        nested: list[tuple[str, bytes | None]] = []
+        is_unpacked = True
+        try:
+            nested.extend(_iter_nested_files(content, bytes_left))
+        except Exception:
+            is_unpacked = False
+        is_office = any(part_name in _OFFICE_PARTS for part_name, _part in nested)
+        waiting += [(part_name, part, is_office) for part_name, part in nested]
+        bytes_left -= sum(len(part or b"") for _name, part in nested)
+        # An archive is judged by its files. An office file is judged by its text, not by its fonts and logos.
+        is_archive = bool(nested) and not is_office and not _is_pdf(content)
+        is_complete = is_unpacked and (is_read or is_archive or is_office_part)
+        yield FileText(_replace_surrogates(f"{name}\n{text}"), is_complete)
+    yield FileText("", not waiting)
 
 
-def _iter_nested_files(data: bytes, bytes_left: int) -> Iterator[tuple[str, bytes]]:
-    """Yield (name, content) for the parts of a ZIP archive, office file or saved e-mail."""
+def _replace_surrogates(text: str) -> str:
+    return text.encode("utf-8", "replace").decode()
+
+
+def _is_pdf(data: bytes) -> bool:
+    return data[:1024].lstrip().startswith(b"%PDF-")
+
+
+def _read_own_text(name: str, content: bytes) -> FileText:
+    """Read as much as possible of a file, without its nested files."""
+    pages: list[str] = []
+    try:
+        pages.extend(
+            _extract_xml_pages(_CELL.sub(b"\n", content)) if name.endswith(".xml") else _iter_raw_pages(content)
+        )
+        if _is_pdf(content):
+            is_read = all(map(str.strip, pages)) and not _has_pdf_form(content)
+        else:
+            is_read = any(map(str.strip, pages))
+    except Exception:
+        is_read = False
+    return FileText("\n".join(pages), is_read)
+
+
+def _has_pdf_form(data: bytes) -> bool:
+    """Return whether a PDF has fields, whose answers are not in the text of its pages."""
+    import pypdfium2
+
+    with pypdfium2.PdfDocument(data) as document:
+        return bool(document.get_formtype())
+
+
+def _iter_nested_files(data: bytes, bytes_left: int) -> Iterator[tuple[str, bytes | None]]:
+    """Yield (name, content) for the parts of an archive, office file, PDF or e-mail; None if locked or too large."""
     import io
     import zipfile
     from email import message_from_bytes, policy
@@ -128,7 +176,14 @@ def _iter_nested_files(data: bytes, bytes_left: int) -> Iterator[tuple[str, byte
         for entry in archive.infolist():
             bytes_left -= entry.file_size
             is_locked = entry.flag_bits & 1
-            yield entry.filename, b"" if bytes_left < 0 or is_locked else archive.read(entry)
+            yield entry.filename, None if bytes_left < 0 or is_locked else archive.read(entry)
+    elif _is_pdf(data):
+        import pypdfium2
+
+        with pypdfium2.PdfDocument(data) as document:
+            for index in range(document.count_attachments()):
+                embedded = document.get_attachment(index)
+                yield embedded.get_name(), bytes(embedded.get_data())
     elif _MESSAGE.match(data):
         for part in message_from_bytes(data, policy=policy.default).walk():
             content = part.get_payload(decode=True)
@@ -151,7 +206,7 @@ def _iter_raw_pages(data: bytes) -> Iterator[str]:
 
     from secretariat.formats.encoding_detection import decode_text
 
-    if data[:1024].lstrip().startswith(b"%PDF-"):
+    if _is_pdf(data):
         # Join the lines that the PDF layout broke in mid-sentence.
         yield from (re.sub(r"(?<![.!?:\r])\r?\n(?=[a-zà-ÿ])", " ", text) for _kind, text in _iter_pdf_pages(data))
     elif data.startswith(ZIP_SIGNATURES):
@@ -208,7 +263,7 @@ def _iter_email_texts(data: bytes) -> Iterator[tuple[str, str]]:
         content = part.get_payload(decode=True)
         if not isinstance(content, bytes):
             continue
-        if content[:1024].lstrip().startswith(b"%PDF-"):
+        if _is_pdf(content):
             yield from _iter_pdf_pages(content)
         elif part.get_content_maintype() == "text":
             text = content.decode(part.get_content_charset() or "utf-8", "replace")

@@ -521,6 +521,6 @@ def test_a_damaged_document_gives_words_or_none(kind: str) -> None:
 
     def read(data: bytes) -> None:
         waiting.append(data)
-        "".join((*next(pages), extract_all_text(data))).encode()
+        "".join((*next(pages), extract_all_text(data).text)).encode()
 
     tried(f"document {kind}", DOCUMENTS[kind](), read)

@@ -177,7 +177,8 @@ PERSONAL_DATA_SPECS = (
         ),
         known_by=(UserAccount.name,),
     ),
-    *ownerless_tables(N_("Statutes"), Association, StatuteText, StatuteParameter, law=LegalRetention.STATUTES),
+    *ownerless_tables(N_("Statutes"), Association, StatuteParameter, law=LegalRetention.STATUTES),
+    PersonalDataSpec(StatuteText, N_("Statutes"), law=LegalRetention.STATUTES, file=StatuteText.digest),
     PersonalDataSpec(PeriodLock, N_("Dues")),
     PersonalDataSpec(CustomisedTemplate, N_("Settings")),
 )

@@ -11,7 +11,7 @@ from random import SystemRandom
 from zoneinfo import ZoneInfo
 
 from secretariat.core.atomic_write import write_atomically
-from secretariat.core.errors import UserError
+from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.db import attachments
@@ -138,9 +138,13 @@ class EvotingService(ResolutionVotingActions, RoundActions):
         return write_voters(target, tool, build_invited_voters(self.load_import_context(meeting_id)))
 
     def load_imported_file(self, online_vote_id: int) -> bytes:
-        """Load the stored content of an imported vote file."""
+        """Load the stored content of an imported vote file. Raises ``NotFoundError`` if an erasure deleted it."""
         with self._store.read() as unit:
-            return attachments.load_attachment_content(unit.session, unit.get(OnlineVote, online_vote_id).digest)
+            digest = unit.get(OnlineVote, online_vote_id).digest
+            try:
+                return attachments.load_attachment_content(unit.session, digest)
+            except NotFoundError:
+                raise NotFoundError(N_("This file was deleted. Its votes are still counted.")) from None
 
     def import_online_votes(self, command: ImportOnlineVotes) -> VoteImportPreview:
         """Import the votes of e-voting files and freeze the roll; for a closed meeting, decide them at once.

@@ -55,7 +55,8 @@ PERSONAL_DATA_SPECS = (
         N_("Meetings"), Meeting, MeetingAgendaItem, Roll, Election, Resolution, law=LegalRetention.MEETING
     ),
     PersonalDataSpec(MeetingMinutes, N_("Minutes"), law=LegalRetention.MEETING),
-    *ownerless_tables("", SignedDocument, Seal, OnlineVote, law=LegalRetention.MEETING),
+    *ownerless_tables("", SignedDocument, Seal, law=LegalRetention.MEETING),
+    _meeting_spec(OnlineVote, "", file=OnlineVote.digest),
     *ownerless_tables(
         N_("Meetings"),
         LiveMeetingPause,

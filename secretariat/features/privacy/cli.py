@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from textwrap import indent
 from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import (
@@ -173,6 +174,8 @@ def anonymise_people(context: CommandContext, arguments: Any) -> None:
                 "by_law": plan.by_law,
                 "shared": plan.shared,
                 "documents": plan.documents,
+                "kept_files": plan.kept_files,
+                "unread_files": plan.unread_files,
                 "firm_details": plan.firm_details,
                 "told": dict(parts),
             }
@@ -180,7 +183,7 @@ def anonymise_people(context: CommandContext, arguments: Any) -> None:
         return
     echo(format_list([person.name for person in plan.people]))
     for title, sentences in parts:
-        echo("\n".join((f"\n{title}", *(f"  {sentence}" for sentence in sentences))))
+        echo("\n".join((f"\n{title}", *(indent(sentence, "  ") for sentence in sentences))))
     echo("\n" + (format_list(result.names) if result else _("Nothing was changed. Add --yes to erase permanently.")))
     if result and not result.is_wiped:
         echo_error(_(_NOT_WIPED))

@@ -33,6 +33,7 @@ from secretariat.features.closing.models import AccountantExport
 from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.features.ledger.models import Invoice, Transaction
 from secretariat.features.mail.models import Message, MessageFile
+from secretariat.features.meetings.voting.models import OnlineVote
 from secretariat.features.members.models import Erasure, Household, HouseholdMember, Membership, Party
 from secretariat.features.members.rules import State
 from secretariat.features.privacy.models import DataRequest
@@ -41,6 +42,7 @@ from secretariat.features.privacy.queries.erasure_plan import (
     FileMentions,
     build_erasure_plan,
     find_file_mentions,
+    get_file_digest,
     is_saved_email,
     iter_erasure_obstacles,
     iter_voucher_files,
@@ -59,7 +61,7 @@ from secretariat.features.privacy.rows import DataSubjectRow, ErasurePlan
 from secretariat.features.privacy.rules import format_pseudonym
 from secretariat.features.privacy.rules.pii_matching_and_redaction import TraceMatcher, collect_strings
 from secretariat.formats.table_types import UnreadableFileError
-from secretariat.formats.text_extraction import extract_all_text, extract_text_and_stamps
+from secretariat.formats.text_extraction import FileText, extract_all_text, extract_text_and_stamps
 
 _NAME_COLUMNS = (Party.civility.key, Party.first_name.key, Party.folded_name.key)
 
@@ -290,21 +292,23 @@ def remove_rows_and_files(eraser: RowAnonymizer, affected_files: FileMentions, *
     }
     _anonymize_message_bodies(eraser, affected_files)
     for spec, row in (*affected_files.saved_emails, *(affected_files.documents if with_documents else ())):
-        digests.add(_detach_file(eraser, spec, row))
+        # A vote import still refers to its deleted file.
+        (outdated if spec.kind is OnlineVote else digests).add(_detach_file(eraser, spec, row))
     for spec, row in (*iter_voucher_files(scan), *affected_files.outdated):
         if not scan.is_file_retained(spec, row):
             # another transaction may have the same receipt
             (digests if spec.kind is Transaction else outdated).add(_detach_file(eraser, spec, row))
+    outdated -= {get_file_digest(*file) for file in affected_files.kept}
     invoices = set(_iter_retained_invoice_parts(eraser))
     for spec in reversed(PERSONAL_DATA_SPECS):
         own = scan.rows[spec.name]
         if spec.file is not None:
-            digests |= {row.get(spec.file.key, "") for row in (own | scan.deleted_rows[spec.name]).values()}
+            digests |= {get_file_digest(spec, row) for row in (own | scan.deleted_rows[spec.name]).values()}
         if spec.delete_on_erasure:
             eraser.remove(spec, own.keys() - (invoices if spec.kind is MessageFile else set()))
     if with_documents:
         eraser.remove(get_data_spec(MessageFile), [id_ for ids in affected_files.enclosures.values() for id_ in ids])
-    for chunk in chunk_ids((digests - load_digests_in_use(session) | outdated) - {None}):
+    for chunk in chunk_ids(digests - load_digests_in_use(session) | outdated):
         session.execute(delete(attachment).where(attachment.c.digest.in_(chunk)))
     delete_unused_blob_pieces(session, session.scalars(select(MessageFile.pieces)))
     _anonymize_file_names(eraser)
@@ -316,7 +320,7 @@ def _detach_file(eraser: RowAnonymizer, spec: PersonalDataSpec, row: Values) -> 
     name = spec.file.key
     if spec.table.c[name].nullable:
         eraser.write(spec, load_rows_by_column(eraser.unit.session, spec.table, [row["id"]])[row["id"]], {name: None})
-    elif spec.kind is not AccountantExport:
+    elif spec.kind not in (AccountantExport, OnlineVote):  # the accounts and the seals need these rows unchanged
         eraser.remove(spec, [row["id"]])
     return str(row[name])
 
@@ -425,11 +429,12 @@ def _close_requests(eraser: RowAnonymizer, today: date) -> None:
             eraser.write(spec, row, {"answered_on": today, "answer": row["answer"] or _("Data erased")})
 
 
-def _extract_text(content: bytes, name: str) -> str:
+def _extract_text(content: bytes, name: str) -> FileText:
     """Extract a file's text; for a saved e-mail, also its headers and Outlook's UTF-16 strings."""
+    extracted = extract_all_text(content)
     if not is_saved_email(name):
-        return extract_all_text(content)
-    texts = [extract_all_text(content), *(content.decode(encoding, "ignore") for encoding in ("utf-8", "utf-16-le"))]
+        return extracted
+    texts = [extracted.text, *(content.decode(encoding, "ignore") for encoding in ("utf-8", "utf-16-le"))]
     with suppress(UnreadableFileError):
         texts += extract_text_and_stamps(content).pages
-    return "\n".join(texts)
+    return extracted._replace(text="\n".join(texts))

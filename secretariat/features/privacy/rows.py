@@ -108,6 +108,7 @@ class ErasurePlan:
     """Describe what anonymising these people would do; any ``obstacles`` prevent it.
 
     ``erased`` counts their rows by title. ``documents`` belong to others, name them, and cannot be rewritten.
+    ``kept_files`` name them and are retained by law; ``unread_files`` could not be searched in full.
     ``firm_details`` describe the phones and e-mails on their organisation's record that may be theirs.
     """
 
@@ -118,6 +119,8 @@ class ErasurePlan:
     by_law: tuple[str, ...] = ()
     shared: tuple[str, ...] = ()
     documents: tuple[str, ...] = ()
+    kept_files: tuple[str, ...] = ()
+    unread_files: tuple[str, ...] = ()
     firm_details: tuple[str, ...] = ()
 
 

@@ -32,6 +32,7 @@ from secretariat.features.privacy.rows import (
     PrivacyReminders,
 )
 from secretariat.features.privacy.rules import RetentionCategory, years_after
+from secretariat.hookspecs.people import EXTERNAL_PEOPLE
 
 
 def load_privacy_reminders(session: Session, today: date) -> PrivacyReminders:
@@ -74,7 +75,14 @@ def _may_have_expired_people(session: Session, on: date) -> bool:
             journal_change.c.operation == "delete",
         ),
     )
-    return bool(session.scalar(select(or_(*old))))
+    if session.scalar(select(or_(*old))):
+        return True
+    for list_people in EXTERNAL_PEOPLE.all():
+        for person in list_people(session):
+            category = RetentionCategory.DELETED if person.is_deleted else RetentionCategory.OUTSIDER
+            if person.last_active.toordinal() <= cutoffs[category].toordinal():  # a date or an instant
+                return True
+    return False
 
 
 class PrivacyService(BaseService):

@@ -41,9 +41,10 @@ def describe_erasure_plan(
     parts = (
         (_("Permanently erased"), list(_describe_erased_data(plan))),
         (_("Kept without the name"), [_("Amounts, dates and attendance. Your accounts and statistics do not change.")]),
-        (_("Kept with the name, as the law requires"), list(plan.by_law)),
+        (_("Kept with the name, as the law requires"), list(_describe_kept_data(plan))),
         (_("Not changed"), list(plan.shared)),
         (_("Outside this file"), list(_describe_external_copies(backups, is_server))),
+        (_("Files not checked"), list(_describe_unread_files(plan))),
     )
     return [(title, sentences) for title, sentences in parts if sentences]
 
@@ -60,6 +61,21 @@ def _describe_erased_data(plan: ErasurePlan) -> Iterator[str]:
             plan.mention_count,
         )
     yield _("The data is also erased from the history. Changes to these records can no longer be undone.")
+
+
+def _describe_kept_data(plan: ErasurePlan) -> Iterator[str]:
+    yield from plan.by_law
+    if plan.kept_files:
+        yield _("Files kept: {list}.", list=", ".join(plan.kept_files))
+
+
+def _describe_unread_files(plan: ErasurePlan) -> Iterator[str]:
+    if plan.unread_files:
+        yield _(
+            "These files could not be read in full (images, scans, protected files…). They are kept. Check them "
+            "yourself before erasing."
+        )
+        yield "\n".join(plan.unread_files)
 
 
 def _describe_external_copies(backups: Sequence[date], is_server: bool) -> Iterator[str]:

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 from email.message import EmailMessage
-from io import BytesIO
 from pathlib import Path
-from zipfile import ZIP_DEFLATED, ZipFile
 
 import pytest
 from sqlalchemy import select
@@ -20,7 +18,7 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import set_clock_date
 from tests.helpers.services.dues_sample import add_member
 from tests.helpers.services.grants import granted
-from tests.helpers.services.privacy_sample import GUEST, attach_file, find_person
+from tests.helpers.services.privacy_sample import GUEST, attach_file, find_person, zipped
 from tests.helpers.services.tickets_sample import HELLOASSO, build_list_import, prepare_workshop, ticket
 
 pytestmark = pytest.mark.slow  # scenarios across features
@@ -33,13 +31,6 @@ def her(app: Application, clock: FixedClock) -> list[int]:
     )
     set_clock_date(clock, date(2027, 7, 1))
     return [find_person(app, GUEST).id]
-
-
-def zipped(files: dict[str, str | bytes]) -> bytes:
-    with ZipFile(buffer := BytesIO(), "w", ZIP_DEFLATED) as archive:
-        for name, content in files.items():
-            archive.writestr(name, content)
-    return buffer.getvalue()
 
 
 def kept(app: Application) -> set[str]:

@@ -9,8 +9,11 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.charters.models import Charter, CharterEdition, CharterSignature
 from secretariat.features.events.commands.tickets import EditRegistration, ImportParticipants
 from secretariat.features.members.commands import AddContact, NewContact
+from secretariat.features.press.models import PressContact
 from secretariat.features.tasks.commands import AddNote, SaveTask
 from tests.helpers.services import dues_sample
 from tests.helpers.services.accounting_sample import set_clock_date
@@ -77,3 +80,17 @@ def test_half_a_name_goes_from_what_was_noted_of_his_firm_unless_another_bears_i
     assert not find_values_in_tables(app, ("Vasseneix",))
     assert [note.text for note in app.notes.notes_of(firm)] == [f"{called} est en arrêt, voir Aurèle"]
     assert app.notes.notes_of(other)[0].text == "Livrer à Aurèle-sur-Loire"
+
+
+@pytest.mark.parametrize("kind", [PressContact, CharterSignature])
+def test_the_yearly_reminder_counts_people_without_a_record(app: Application, kind: type) -> None:
+    long_ago = date(2015, 1, 5)
+    app.association.create_association(CreateAssociation(name="Réseau Ouest"))
+    with app.store.write("An outsider") as unit:
+        if kind is PressContact:
+            unit.add(PressContact(name="Pim Zwolle", medium="Le Courrier", heard_on=long_ago))
+        else:
+            charter = unit.add(Charter(title="Charte"))
+            edition = unit.add(CharterEdition(pledge_id=charter.id, number=1, dated_on=long_ago, text="Texte"))
+            unit.add(CharterSignature(edition_id=edition.id, name="Pim Zwolle", is_person=True, signed_on=long_ago))
+    assert app.privacy.reminders().lapsed_count == len(app.privacy.expired_people()) == 1

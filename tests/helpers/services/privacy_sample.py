@@ -11,7 +11,9 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, datetime, time
 from decimal import Decimal
+from io import BytesIO
 from pathlib import Path
+from zipfile import ZIP_DEFLATED, ZipFile
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
@@ -93,6 +95,13 @@ def add_person_member(app: Application, first_name: str, last_name: str, **value
 
 def resign_member(app: Application, party_id: int, on: date = date(2027, 5, 20)) -> None:
     app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=on, reason="Après son divorce"))
+
+
+def zipped(files: dict[str, str | bytes]) -> bytes:
+    with ZipFile(buffer := BytesIO(), "w", ZIP_DEFLATED) as archive:
+        for name, content in files.items():
+            archive.writestr(name, content)
+    return buffer.getvalue()
 
 
 def attach_file(app: Application, party_id: int, name: str, content: bytes) -> int:

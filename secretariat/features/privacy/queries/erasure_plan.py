@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
+from functools import cache
 from typing import Any
 
 from sqlalchemy import select
@@ -19,6 +20,7 @@ from secretariat.db.attachments import attachment, load_attachment_content
 from secretariat.db.journal_reading import CHUNK_SIZE, Values
 from secretariat.db.model_base import Base, Record
 from secretariat.db.personal_data import ErasurePolicy, LegalRetention, PersonalDataSpec
+from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.closing.models import AccountantExport
 from secretariat.features.ledger.bank_models import BankLine, BankStatement
 from secretariat.features.ledger.models import Account, Receivable, Transaction
@@ -27,6 +29,8 @@ from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
 from secretariat.features.mail.rules import IN_PROGRESS_STATES
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.voting.models import NamedVote
+from secretariat.features.members.models import ImportMapping
 from secretariat.features.privacy.models import DataRequest
 from secretariat.features.privacy.queries.rows_mentioning_people import (
     PERSONAL_DATA_SPECS,
@@ -39,9 +43,11 @@ from secretariat.features.privacy.queries.rows_mentioning_people import (
 from secretariat.features.privacy.rows import ErasurePlan
 from secretariat.features.privacy.rules import VOUCHER_YEARS, DataSubjectRight, years_after
 from secretariat.features.privacy.rules.pii_matching_and_redaction import TraceKind
+from secretariat.formats.text_extraction import FileText
 
-TextExtractor = Callable[[bytes, str], str]
-"""Callable returning the text of (content, file name); empty if it cannot be read."""
+TextExtractor = Callable[[bytes, str], FileText]
+"""Callable returning the text of (content, file name)."""
+_FILE_SPECS = tuple(spec for spec in PERSONAL_DATA_SPECS if spec.file is not None)
 _IS_WHOLE = attachment.c.file_name != ""  # excludes the deduplicated chunks of sent messages
 
 
@@ -50,8 +56,9 @@ class FileMentions:
     """Hold the files that mention the people, grouped by how erasure treats them.
 
     ``saved_emails`` are deleted. ``documents`` and ``enclosures`` (ids of message parts by title) are deleted on
-    request. ``kept`` are retained by law; ``outdated`` are accountant's files past their retention. ``messages`` were
-    sent to others and are rewritten.
+    request. ``kept`` are retained by law; ``outdated`` are statements and accountant's files past their retention.
+    ``messages`` were sent to others and are rewritten. ``unread`` are the titles of the files that could not be read
+    in full, and showed no mention; they stay.
     """
 
     saved_emails: list[tuple[PersonalDataSpec, Values]] = field(default_factory=list)
@@ -61,43 +68,75 @@ class FileMentions:
     enclosures: dict[str, list[int]] = field(default_factory=dict)
     messages: set[int] = field(default_factory=set)
     removed: set[str] = field(default_factory=set)  # digests of attachments that are kept only for undo
-
-    def list_optional_titles(self, session: Session) -> tuple[str, ...]:
-        """Return the titles of the documents that are deleted only on request."""
-        document_titles = (
-            " · ".join(dict.fromkeys((_get_file_name(row), find_row_label(session, spec.table, row) or _(spec.title))))
-            for spec, row in self.documents
-        )
-        return (*document_titles, *self.enclosures)
+    unread: list[str] = field(default_factory=list)
 
 
 def find_file_mentions(scan: PersonalDataScan, extract_text: TextExtractor, progress: Progress) -> FileMentions:
-    """Search stored files and sent messages for mentions of the scanned people.
-
-    Skips their own files, and bank statements, whose lines already show whom they name.
-    """
-    session, mentions = scan.session, FileMentions()
+    """Search stored files and sent messages for mentions of the scanned people, skipping their own files."""
+    session = scan.session
+    mentions = FileMentions()
     names = dict(session.execute(select(attachment.c.digest, attachment.c.file_name).where(_IS_WHOLE)).all())
+    unread_digests: set[str] = set()
 
-    def mentions_people(digest: str | None) -> bool:
+    @cache
+    def mentions_people(digest: str) -> bool:
         progress.update(0, 0, _("Looking through the documents"))
-        return digest in names and contains_trace(
-            scan.traces, extract_text(load_attachment_content(session, str(digest)), names[digest])
-        )
+        text, is_complete = extract_text(load_attachment_content(session, digest), names[digest])
+        if not is_complete:
+            unread_digests.add(digest)
+        return contains_trace(scan.traces, [names[digest], text])
 
-    for spec in (
-        candidate
-        for candidate in PERSONAL_DATA_SPECS
-        if candidate.file is not None and candidate.kind is not BankStatement
-    ):
-        for row in map(dict, session.execute(select(spec.table)).mappings().all()):
-            if row["id"] not in scan.owners[spec.name] and spec.file and mentions_people(row[spec.file.key]):
-                group = mentions.saved_emails if is_saved_email(_get_file_name(row)) else mentions.documents
-                group = mentions.outdated if spec.kind is AccountantExport else group
-                (mentions.kept if scan.is_file_retained(spec, row) else group).append((spec, row))
-    mentions.removed = {digest for digest in names.keys() - load_digests_in_use(session) if mentions_people(digest)}
+    files = [file for file in _iter_files_of_others(scan) if get_file_digest(*file) in names]
+    # One stored file may serve twice, such as a votes file that is also an annex of the minutes.
+    retained_digests = {get_file_digest(*file) for file in files if scan.is_file_retained(*file)}
+    for spec, row in files:
+        digest = get_file_digest(spec, row)
+        if not mentions_people(digest):
+            if digest in unread_digests:
+                mentions.unread += _list_file_titles(session, [(spec, row)])
+        elif digest in retained_digests:
+            mentions.kept.append((spec, row))
+        elif spec.kind in (AccountantExport, BankStatement):
+            mentions.outdated.append((spec, row))
+        elif is_saved_email(_get_file_name(row)):
+            mentions.saved_emails.append((spec, row))
+        else:
+            mentions.documents.append((spec, row))
+    own_digests = {get_file_digest(spec, row) for spec in _FILE_SPECS for row in scan.deleted_rows[spec.name].values()}
+    for digest in sorted(names.keys() - load_digests_in_use(session) - own_digests):
+        if mentions_people(digest):
+            mentions.removed.add(digest)
+        elif digest in unread_digests:
+            mentions.unread.append(" · ".join((names[digest], _("History"))))
     _search_sent_messages(scan, mentions, extract_text, progress)
     return mentions
+
+
+def _iter_files_of_others(scan: PersonalDataScan) -> Iterator[tuple[PersonalDataSpec, Values]]:
+    """Yield the rows whose file may mention the people without being theirs."""
+    for spec in _FILE_SPECS:
+        if spec.kind is AssociationSignatory:  # the image of somebody else's signature
+            continue
+        skipped = load_online_statements_with_files(scan) if spec.kind is BankStatement else scan.owners[spec.name]
+        for row in scan.session.execute(select(spec.table).order_by(spec.table.c.id)).mappings().all():
+            if row["id"] not in skipped and get_file_digest(spec, values := dict(row)):
+                yield spec, values
+
+
+def get_file_digest(spec: PersonalDataSpec, row: Values) -> str:
+    """Return the digest of a row's file, or an empty string if it has none."""
+    assert spec.file is not None
+    return str(row.get(spec.file.key) or "")
+
+
+def _list_file_titles(session: Session, files: Iterable[tuple[PersonalDataSpec, Values]]) -> list[str]:
+    """Return the name and place of each file that is still stored."""
+    titles = []
+    for spec, row in files:
+        if stored_name := session.scalar(select(attachment.c.file_name).filter_by(digest=get_file_digest(spec, row))):
+            place = find_row_label(session, spec.table, row) or _(spec.title)
+            titles.append(" · ".join(dict.fromkeys((_get_file_name(row) or stored_name, place))))
+    return titles
 
 
 def is_saved_email(name: str) -> bool:
@@ -107,14 +146,16 @@ def is_saved_email(name: str) -> bool:
 
 def load_digests_in_use(session: Session) -> set[str]:
     """Load the attachment digests referenced by any column whose name ends in ``digest``."""
-    columns = (column for table in Base.metadata.tables.values() if "id" in table.c for column in table.columns)
+    # An import remembers the digest of its source only to recognise it.
+    tables = (table for table in Base.metadata.tables.values() if table is not ImportMapping.__table__)
+    columns = (column for table in tables if "id" in table.c for column in table.columns)
     return {
         digest for column in columns if column.name.endswith("digest") for digest in session.scalars(select(column))
     }
 
 
 def _get_file_name(row: Values) -> str:
-    return str(row.get("file_name") or row.get("receipt_name") or row.get("name") or row.get("title"))
+    return str(row.get("file_name") or row.get("receipt_name") or row.get("name") or row.get("title") or "")
 
 
 def _search_sent_messages(
@@ -137,12 +178,15 @@ def _search_sent_messages(
     for part in (row for row in parts if row.name or row.media_type not in (TEXT_MEDIA_TYPE, HTML_MEDIA_TYPE)):
         parts_by_slot[part.mailing_id, part.position, part.media_type].append(part)
     mentioning_ids = mentions.messages | scan.mentions[Message.__tablename__].keys()
+    unread_ids: set[int] = set()
 
     def mentions_people(part: Any) -> bool:
         progress.update(0, 0, _("Looking through what was sent"))
-        return contains_trace(
-            scan.traces, [part.name, extract_text(next(_load_contents(session, [part.pieces])), part.name)]
-        )
+        content = next(_load_contents(session, [part.pieces]))
+        text, is_complete = extract_text(content, part.name)
+        if part.name and not is_complete:
+            unread_ids.add(part.id)
+        return contains_trace(scan.traces, [part.name, text])
 
     for (mailing_id, _position, _kind), slot_parts in parts_by_slot.items():
         is_all = mentions_people(slot_parts[0]) and mentions_people(slot_parts[-1])
@@ -151,6 +195,8 @@ def _search_sent_messages(
         ]:
             title = _("Attachments of “{title}”", title=session.get_one(Mailing, mailing_id).title)
             mentions.enclosures.setdefault(title, []).extend(ids)
+        elif slot_parts[0].id in unread_ids:
+            mentions.unread.append(f"{slot_parts[0].name} · {session.get_one(Mailing, mailing_id).title}")
 
 
 def _load_contents(session: Session, pieces: list[list[object]]) -> Iterator[bytes]:
@@ -176,14 +222,18 @@ def build_erasure_plan(scan: PersonalDataScan, file_mentions: FileMentions) -> E
         own = [row for row in scan.rows[spec.name].values() if loses_data and not scan.is_retained_by_law(spec, row)]
         erased.update({_(spec.title): len(own)} if own and spec.title else {})
         mentions += sum(not scan.is_retained_by_law(spec, row) for row in scan.mentions[spec.name].values())
+    kept_files = [*file_mentions.kept, *(file for file in iter_voucher_files(scan) if scan.is_file_retained(*file))]
+    kept_titles = tuple(dict.fromkeys(_list_file_titles(scan.session, kept_files)))
     return ErasurePlan(
         people=tuple(scan.people),
         obstacles=tuple(iter_erasure_obstacles(scan)),
         erased=erased,
         mention_count=mentions,
-        by_law=tuple(_describe_legal_retention(scan, file_mentions)),
+        by_law=tuple(_describe_legal_retention(scan, kept_files)),
         shared=tuple(_describe_shared_traces(scan)),
-        documents=file_mentions.list_optional_titles(scan.session),
+        documents=(*_list_file_titles(scan.session, file_mentions.documents), *file_mentions.enclosures),
+        kept_files=kept_titles,
+        unread_files=tuple(title for title in file_mentions.unread if title not in kept_titles),
         firm_details=tuple(
             _("{field}: {value}", field=name, value=value if "@" in value else format_phone(value))
             for name, value in scan.firm_details
@@ -239,7 +289,9 @@ def iter_voucher_files(scan: PersonalDataScan) -> Iterator[tuple[PersonalDataSpe
             yield get_data_spec(AccountantExport), row
 
 
-def _describe_legal_retention(scan: PersonalDataScan, file_mentions: FileMentions) -> Iterator[str]:
+def _describe_legal_retention(
+    scan: PersonalDataScan, kept_files: Iterable[tuple[PersonalDataSpec, Values]]
+) -> Iterator[str]:
     if officers := [person.name for person in scan.people if person.is_officer]:
         yield _(
             "The names of former board members, with the dates of their mandate: {names}.",
@@ -251,10 +303,7 @@ def _describe_legal_retention(scan: PersonalDataScan, file_mentions: FileMention
         for row in scan.get_affected_rows(table_spec).values()
         if scan.is_retained_by_law(table_spec, row)
     ]
-    retained += (
-        *file_mentions.kept,
-        *(voucher for voucher in iter_voucher_files(scan) if scan.is_file_retained(*voucher)),
-    )
+    retained += (file for file in kept_files if scan.is_file_retained(*file))
     meeting_ids = {
         scan.meeting_ids_by_row[table_spec.name][row["id"]]
         for table_spec, row in retained
@@ -268,6 +317,8 @@ def _describe_legal_retention(scan: PersonalDataScan, file_mentions: FileMention
             len(meeting_ids),
             titles=_format_short_list(list(scan.session.scalars(held))),
         )
+    if any(table_spec.kind is NamedVote for table_spec, _row in retained):
+        yield _("The votes cast by name at these meetings.")
     for spec in (table_spec for table_spec in PERSONAL_DATA_SPECS if table_spec.dated is not None):
         days = {row["id"]: row[spec.dated.key] for table_spec, row in retained if table_spec is spec and spec.dated}
         if days:

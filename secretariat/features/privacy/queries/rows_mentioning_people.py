@@ -21,6 +21,7 @@ from secretariat.features.events.models import Registration
 from secretariat.features.mail.models import Message, MessageFile
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.rules import MeetingState, MinutesState
+from secretariat.features.meetings.voting.models import OnlineVote
 from secretariat.features.members.models import Contact, Party, PartyAddress
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
@@ -117,6 +118,8 @@ class PersonalDataScan:
 
     def is_file_retained(self, spec: PersonalDataSpec, row: Values) -> bool:
         """Return whether the law requires keeping a row's file, even if the row itself may be anonymised."""
+        if spec.kind is OnlineVote:  # the totals and the list of voters are the record, not the tool's export
+            return False
         return self._is_recent(spec, row) if spec.dated is not None else self.is_retained_by_law(spec, row)
 
     def _is_recent(self, spec: PersonalDataSpec, row: Values) -> bool:

@@ -40,7 +40,7 @@ from secretariat.ui.widgets.table_model import RowTableModel
 if TYPE_CHECKING:
     from secretariat.application import Application
 
-_MAX_LISTED_NAMES, _MAX_LISTED_DOCUMENTS = 6, 12
+_MAX_LISTED_NAMES = 6
 
 
 class ErasureDialog(ModalDialog):
@@ -94,21 +94,16 @@ class ErasureDialog(ModalDialog):
                 else ""
             )
             self.strip.set_result("warn", _("This cannot be undone."), reminder)
-            *parts, outside = describe_erasure_plan(plan, backups, is_server=self._context.opened.store.is_server)
+            parts = describe_erasure_plan(plan, backups, is_server=self._context.opened.store.is_server)
             if plan.firm_details:
                 title = _("Contact details that stay on the organisation’s record")
                 self.plan_panel.add(_build_section(title, list(plan.firm_details)), self.firm_details)
                 self.firm_details.show()
-            self.plan_panel.add(*(_build_section(*section) for section in parts))
             if plan.documents:
-                more = len(plan.documents) - _MAX_LISTED_DOCUMENTS
-                others = [ngettext("{count} other", "{count} others", more)] if more > 0 else []
                 title = _("Kept documents that mention this name")
-                self.plan_panel.add(
-                    _build_section(title, [*plan.documents[:_MAX_LISTED_DOCUMENTS], *others]), self.documents
-                )
+                self.plan_panel.add(_build_section(title, plan.documents), self.documents)
                 self.documents.show()
-            self.plan_panel.add(_build_section(*outside), None)
+            self.plan_panel.add(*(_build_section(*section) for section in parts), None)
             self.erase.setEnabled(True)
         show_added_widgets(self.plan_panel.layout())  # type: ignore[arg-type]
 

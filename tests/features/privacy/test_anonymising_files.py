@@ -1,0 +1,154 @@
+"""Erasure names the imported and attached files that it keeps, and those that it could not read."""
+
+from datetime import date
+from io import BytesIO
+from pathlib import Path
+
+import pypdfium2
+import pytest
+from reportlab.pdfgen.canvas import Canvas
+from sqlalchemy import select
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import NotFoundError
+from secretariat.db.attachments import load_attachment_content, store_attachment
+from secretariat.features.evoting.commands import ImportOnlineVotes
+from secretariat.features.evoting.rules.import_preview import VoteImportOptions
+from secretariat.features.evoting.service import EvotingService
+from secretariat.features.ledger.bank_models import BankStatement
+from secretariat.features.meetings.models import Annex, Meeting
+from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.voting.models import OnlineVote
+from secretariat.features.privacy.text import describe_erasure_plan
+from tests.helpers.services import dues_sample
+from tests.helpers.services.accounting_sample import statement
+from tests.helpers.services.evoting_sample import build_vote_file, prepare_evoting
+from tests.helpers.services.privacy_sample import (
+    add_person_member,
+    attach_file,
+    find_values_in_tables,
+    resign_member,
+    send_email_to,
+    zipped,
+)
+
+pytestmark = pytest.mark.slow  # scenarios across features
+
+ADDRESS = "yq@kermesse.example"
+
+
+@pytest.fixture
+def firm(app: Application) -> int:
+    return dues_sample.prepare(app)["Brume"]
+
+
+@pytest.fixture
+def her(app: Application, firm: int) -> list[int]:
+    party_id = add_person_member(app, "Ysolde", "Quillévéré", email=ADDRESS)
+    resign_member(app, party_id)
+    return [party_id]
+
+
+def build_pdf(*pages: str, field: str = "", password: str | None = None) -> bytes:
+    canvas = Canvas(BytesIO(), encrypt=password)
+    for text in pages:
+        canvas.drawString(50, 700, text)
+        if field:
+            canvas.acroForm.textfield(value=field)
+        canvas.showPage()
+    return canvas.getpdfdata()
+
+
+def embed_in_pdf(content: bytes) -> bytes:
+    with pypdfium2.PdfDocument(build_pdf("Rapport")) as document:
+        document.new_attachment("liste.csv").set_data(content)
+        document.save(buffer := BytesIO())
+    return buffer.getvalue()
+
+
+@pytest.mark.parametrize("is_annexed", [False, True])
+def test_a_votes_file_is_named_and_deleted_unless_annexed(
+    app: Application, clock: FixedClock, is_annexed: bool
+) -> None:
+    sample = prepare_evoting(app, clock)
+    service = app.service(EvotingService)
+    (contact,) = app.members.member(sample.members[1]).contacts
+    address = app.members.member(sample.members[1]).email
+    votes = build_vote_file("E-mail;Votant;Résolution 1", f"{address};{contact.name};Pour")
+    service.import_online_votes(
+        ImportOnlineVotes(meeting_id=sample.meeting, files=(votes,), answers=VoteImportOptions())
+    )
+    with app.store.write("Held") as unit:
+        digest = unit.get(OnlineVote, 1).digest
+        unit.get(Meeting, sample.meeting).state = MeetingState.CLOSED
+        if is_annexed:
+            unit.add(Annex(meeting_id=sample.meeting, title="Votes", file_name="votes.csv", digest=digest))
+    resign_member(app, sample.members[1], app.today)
+    plan = app.privacy.plan_erasure([contact.person_id])
+    assert "votes.csv" in str(plan.kept_files if is_annexed else plan.documents)
+    assert bool(plan.documents) != is_annexed
+    app.anonymise([contact.person_id], with_documents=True)
+    with app.store.read() as unit:
+        assert unit.get(OnlineVote, 1).digest == digest
+        if is_annexed:
+            assert load_attachment_content(unit.session, digest) == votes.content
+            return
+    assert find_values_in_tables(app, (contact.name,)) == {("roll_line", contact.name)}  # the attendance sheet
+    with pytest.raises(NotFoundError, match="restent comptés"):
+        service.load_imported_file(1)
+
+
+def test_a_list_that_was_both_imported_and_attached_is_deleted(
+    app: Application, firm: int, her: list[int], tmp_path: Path
+) -> None:
+    file = tmp_path / "liste.csv"
+    file.write_text(f"Entreprise;Notes\nLanterne;Voir {ADDRESS}\n", "utf-8")
+    app.imports.import_file(file)
+    attach_file(app, firm, file.name, file.read_bytes())
+    app.anonymise(her, with_documents=True)
+    assert not find_values_in_tables(app, (ADDRESS,))
+
+
+def test_a_statement_is_named_even_if_no_imported_line_mentions_the_person(app: Application, her: list[int]) -> None:
+    statement(app, (date(2027, 2, 3), "FRAIS", -3))
+    with app.store.write("A column that was not imported") as unit:
+        row = unit.session.scalars(select(BankStatement)).one()
+        row.file_name = "février.csv"
+        row.digest = store_attachment(unit.session, ADDRESS.encode(), file_name=row.file_name, media_type="")
+    plan = app.privacy.plan_erasure(her)
+    assert "février.csv" in str(describe_erasure_plan(plan, [], is_server=False))
+    app.anonymise(her, with_documents=True)
+    assert find_values_in_tables(app, (ADDRESS,)) == {("attachment", ADDRESS)}
+
+
+def test_unreadable_files_are_listed_and_never_deleted(app: Application, firm: int, her: list[int]) -> None:
+    unread = {
+        "photo.png": b"\x89PNG",
+        "scan.pdf": build_pdf("Page de garde", ""),
+        "formulaire.pdf": build_pdf("Inscription", field=ADDRESS),
+        "secret.pdf": build_pdf(ADDRESS, password="secret"),
+        "ancien.doc": b"\xd0\xcf\x11\xe0\0",
+        "lot.zip": zipped({"a.txt": "Bonjour", "b.pdf": "%PDF-"}),
+    }
+    naming = {
+        "liste.pdf": build_pdf(ADDRESS),
+        "annexe.pdf": embed_in_pdf(ADDRESS.encode()),
+        "inscrits.xlsx": zipped({"xl/sharedStrings.xml": f"<si>{ADDRESS}</si>"}),
+    }
+    clean = {
+        "autre.pdf": build_pdf("Bonjour"),
+        "lettre.docx": zipped({"word/document.xml": "Bonjour", "word/styles.xml": "<a/>", "logo.png": b"\x89PNG"}),
+        "message.eml": b"From: a@b.example\nTo: c@d.example\nSubject: Bonjour\n\nMerci\n",
+    }
+    for name, content in (unread | naming | clean).items():
+        attach_file(app, firm, name, content)
+    attach_file(app, her[0], "portrait.png", b"\x89PNG-")
+    send_email_to(app, add_person_member(app, "Pim", "Zwolle", email="pim@ailleurs.example"), body="Bonjour")
+    plan = app.privacy.plan_erasure(her)
+    assert plan.documents == tuple(f"{name} · Atelier Brume" for name in naming)
+    assert plan.unread_files == tuple(f"{name} · Atelier Brume" for name in unread)
+    assert "scan.pdf" in str(dict(describe_erasure_plan(plan, [], is_server=False))["Fichiers non vérifiés"])
+    app.anonymise(her, with_documents=True)
+    stored = find_values_in_tables(app, (*unread, *naming, *clean))
+    assert {name for table, name in stored if table == "attachment"} == {*unread, *clean}
