@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from sqlalchemy import text
 
+from tests.helpers.impostor_server import AUTHENTICATION_REQUESTS, run_impostor
 from secretariat.bootstrap import open_association
 from secretariat.core import credentials
 from secretariat.core.errors import InfrastructureError, UserError
@@ -100,6 +101,15 @@ class TestOfficeServer:
         monkeypatch.setattr(server_connection, "_ask_for_sqlstates", lambda _connection: False)
         with pytest.raises(WrongPasswordError):
             Store.open(office.url("gestion", "amis", "wrong"))
+
+    @pytest.mark.parametrize(
+        ("method", "mode"), [*((method, "") for method in AUTHENTICATION_REQUESTS), ("clear", "prefer")]
+    )
+    def test_an_impostor_receives_nothing(self, office: OfficeServer, tmp_path: Path, method: str, mode: str) -> None:
+        with run_impostor(tmp_path, method) as (port, received), pytest.raises(InfrastructureError) as caught:
+            Store.open(replace(office, port=port).url("gestion", "amis", sslmode=mode))
+        assert received == b""
+        assert "prouvé son identité" in str(caught.value)
 
     def test_a_server_that_is_down_does_not_answer(self, office: OfficeServer) -> None:
         with pytest.raises(InfrastructureError, match="ne répond pas"):

@@ -10,6 +10,8 @@ from pathlib import Path
 import pytest
 from sqlalchemy import func, select, update
 
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.features.association.commands import UpdateAssociation
 from secretariat.application import Application
 from secretariat.bootstrap import new_association, open_association
 from secretariat.core.clock import FixedClock
@@ -155,3 +157,23 @@ def test_refusal_names_those_who_may_with_the_specific_role_first(marie: Applica
     marie.store.role = Role.SECRETARIAT
     assert marie.store.find_refusal(Permission.MONEY).endswith("demandez à Paul ou à Marie.")
     assert marie.store.find_refusal(Permission.ADMINISTRATION).endswith("demandez à Marie.")
+
+
+def test_reader_is_sent_to_somebody_who_may_make_the_change(marie: Application) -> None:
+    marie.store.role = Role.READ_ONLY
+    with pytest.raises(RoleError, match=r"demandez à Marie\.$"):
+        marie.users.save(SaveUserAccount(name="Sam", role=Role.FULL))
+
+
+@pytest.mark.parametrize(
+    "change", [{"iban": "FR7699999000010001234567809"}, {"bic": "AAAAFRPPXXX"}, {"account_holder": "Sam"}]
+)
+def test_bank_details_need_the_treasurer(marie: Application, change: dict[str, str]) -> None:
+    def update(role: Role, **values: str) -> None:
+        marie.store.role = role
+        marie.association.update_association(copy_fields(UpdateAssociation, marie.association.detail(), **values))
+
+    with pytest.raises(RoleError, match="Paul"):
+        update(Role.SECRETARIAT, **change)
+    update(Role.MONEY, **change)
+    update(Role.SECRETARIAT, city="Riom")

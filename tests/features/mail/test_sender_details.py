@@ -1,0 +1,68 @@
+"""Letters say who wrote them and how to answer, even in a file whose settings are empty."""
+
+from datetime import timedelta
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.mail.accounts import MailAccount
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.members.rules import Channel
+from secretariat.features.newsletter.service import NewsletterService
+from secretariat.features.press.letters import PressDocumentsService
+from secretariat.pdf.letter_to_email import render_letter_text
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.services.dues_letters_sample import addressee, create_debtors
+from tests.helpers.services.press import contact, release
+
+ACCOUNT = MailAccount(address="envoi@chorale.example", server="smtp.chorale.example")
+
+
+def read_first(letters: Correspondence, *, by_email: bool = True) -> str:
+    return " ".join(render_letter_text(letters.build_letter(letters.addressees[0], by_email=by_email)).split())
+
+
+def test_newsletter_always_says_how_to_unsubscribe(app: Application) -> None:
+    create_club(app)
+    add_person(app, "Yves Briand", email="yves@example.org")
+    load_letters = app.service(NewsletterService).letters
+    assert "cette lettre, répondez à ce message" in read_first(load_letters())
+    assert "cette lettre, prévenez un responsable" in read_first(load_letters(), by_email=False)
+    app.mail_accounts.save(ACCOUNT)
+    assert f"mailto:{ACCOUNT.address}?subject=" in read_first(load_letters())
+    assert f"cette lettre : {ACCOUNT.address}" in read_first(load_letters(), by_email=False)
+
+
+@pytest.mark.parametrize(("typed", "added"), [("Nadia Ferrand", f", {ACCOUNT.address}"), ("Nadia, 06 39 98 00 01", "")])
+def test_press_contact_can_be_reached(app: Application, typed: str, added: str) -> None:
+    create_club(app)
+    app.mail_accounts.save(ACCOUNT)
+    contact(app, "Aube")
+    letters = app.service(PressDocumentsService).build_letters(release(app, contact=typed))
+    assert f"Contact presse {typed}{added} Pour ne plus" in read_first(letters)
+
+
+def test_reminder_without_a_signatory_is_signed_by_its_writer(app: Application) -> None:
+    create_debtors(app)
+    for signatory in app.association.signatories():
+        app.association.remove_signatory(signatory.id)
+    letters = app.dues_letters.prepare_reminders()
+    (signer,) = letters.build_letter(letters.addressees[0], by_email=False).signatories
+    assert signer.name == app.store.person
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("channel", [Channel.PAPER, Channel.EMAIL])
+def test_only_a_queued_email_delays_reminders_beyond_one_interval(
+    app: Application, clock: FixedClock, channel: Channel
+) -> None:
+    party_id = create_debtors(app)["Horizon"]
+    prepare = app.dues_letters.prepare_reminders
+    queue_mailing(app, prepare(), {party_id: (channel,)}, enclosures=(), sender=ACCOUNT.address)
+    clock.advance(timedelta(days=29))
+    assert addressee(prepare(), party_id).exclusion_reason is not None
+    clock.advance(timedelta(days=1))
+    assert (addressee(prepare(), party_id).exclusion_reason is None) == (channel is Channel.PAPER)

@@ -1,0 +1,76 @@
+"""The composer asks once for the association's address, e-mail and signer."""
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QLabel, QPushButton
+
+from secretariat import bootstrap
+from secretariat.features.dues.routes import SendRemindersRoute
+from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.ui.windows import home, settle, window  # noqa: F401
+
+COMPLETE = "Aucune information ne manque"
+
+
+@pytest.fixture
+def composer(window: MainWindow, home: Path) -> MailComposerPage:  # noqa: F811
+    app = bootstrap.new_association(home / "club.secretariat", window.settings)
+    rate_id = create_club(app)["Couple"]
+    add_person(app, "Yves Briand", category_id=rate_id, street="2 rue Haute", postcode="63200", city="Riom")
+    year = app.association.period().starts_on.year
+    app.close_without_backup()
+    window.open_target(str(home / "club.secretariat"))
+    settle(window)
+    window.go_to(SendRemindersRoute())
+    settle(window)
+    page = window.current_page()
+    # Unlike a reminder, a request for dues can be sent on any day of the season.
+    page.start_composing(page.route, lambda app, _route, _added: app.dues_letters.prepare_calls(year))
+    settle(window)
+    return page
+
+
+def read_check(composer: MailComposerPage) -> str:
+    return " ".join(label.text() for label in composer.options.fields_check.findChildren(QLabel))
+
+
+def open_question(composer: MailComposerPage) -> FormDialog:
+    assert COMPLETE not in read_check(composer)
+    assert composer.message.fault.isVisible()
+    composer.send()
+    (dialog,) = composer.window().findChildren(FormDialog)
+    return dialog
+
+
+def test_answers_are_checked_then_shown_in_the_letter_before_it_leaves(composer: MailComposerPage) -> None:
+    dialog = open_question(composer)
+    answers = {"street": "1 rue Basse", "city": "Riom", "signatory": "Anne Roy", "title": "Trésorière"}
+    dialog.form.set_values(answers | {"email": "chorale"})
+    dialog.submit()
+    assert dialog.form.invalid_keys() == ("email",)
+    dialog.form.set_values(answers | {"email": "chorale@example.org"})
+    dialog.submit()
+    settle(composer.window())
+    letter = composer.correspondence.build_letter(composer.correspondence.addressees[0], by_email=False)
+    assert letter.sender_lines[1:] == ("1 rue Basse", "Riom", "chorale@example.org")
+    assert [signer.name for signer in letter.signatories] == ["Anne Roy"]
+    assert COMPLETE in read_check(composer)
+    assert not composer.message.fault.isVisible()
+    assert not composer.context.opened.outbox.mailings()
+
+
+def test_declining_sends_the_letters_and_is_remembered(composer: MailComposerPage) -> None:
+    buttons = open_question(composer).findChildren(QPushButton)
+    next(button for button in buttons if button.text() == "Envoyer sans compléter").click()
+    settle(composer.window())
+    assert len(composer.context.opened.outbox.mailings()) == 1
+    assert not composer.list_sender_questions()
+    assert COMPLETE not in read_check(composer)
+    for preview in composer.window().findChildren(PrintPreview):
+        preview.reject()
