@@ -68,6 +68,15 @@ class ServerAddress:
             return "verify-full" if certificate == "system" else "verify-ca"
         return "prefer" if self._is_on_this_computer() else "require"
 
+    @property
+    def authentication_options(self) -> dict[str, str]:
+        """Return the libpq options that make a remote server prove that it knows the password, which is never sent."""
+        if self._is_on_this_computer():
+            return {}
+        # Channel binding stops a relay to the real server, but needs TLS.
+        binding = "prefer" if self.tls_mode in OPTIONAL_TLS_MODES else "require"
+        return {"require_auth": "scram-sha-256", "channel_binding": binding}
+
     def _is_on_this_computer(self) -> bool:
         if "service" in self.options or "PGSERVICE" in os.environ:
             return False  # libpq reads the address from a file

@@ -114,7 +114,7 @@ def create_server_engine(target: str, password: str = "") -> Engine:
             N_("PostgreSQL support is not installed. Run: python -m pip install “secretariat[postgresql]”.")
         ) from error
     address = ServerAddress.parse(target)
-    options = {"connect_timeout": str(CONNECT_TIMEOUT_S), **address.options}
+    options = {"connect_timeout": str(CONNECT_TIMEOUT_S), **address.authentication_options, **address.options}
     options |= {"host": address.host, "sslmode": address.tls_mode}
     url = URL.create(
         "postgresql+psycopg",

@@ -112,6 +112,12 @@ NO_ACCESS_MESSAGE = N_("This login has no access to the association. Ask its adm
 SERVER_READ_ONLY_MESSAGE = N_("You can only read: the server does not allow your login to make changes.")
 _PLAIN_SELECT = re.compile(r"\s*SELECT\b(?!.*\b(FOR UPDATE|nextval)\b)", re.DOTALL)
 _SERVER_LOST_MESSAGE = N_("The database server no longer answers. Check the network, then try again: nothing was lost.")
+# These refusals come from libpq itself, which gives them no code.
+_UNPROVEN_SERVER = re.compile(r"scram-sha-256|channel binding|server signature")
+_UNPROVEN_SERVER_MESSAGE = N_(
+    "The server did not prove its identity, so your password was not sent."
+    " Check its name, or ask its administrator to turn on scram-sha-256."
+)
 _SERVER_BUSY = InfrastructureError, N_("The server is busy. Wait a moment, then try again: nothing was lost.")
 # By SQLSTATE, or by its class (the first two characters). The server's words depend on its language.
 _SERVER_ERRORS: dict[str, tuple[type[SecretariatError], str]] = {
@@ -188,6 +194,8 @@ def translate_database_error(error: DBAPIError, name: str) -> SecretariatError |
     state = getattr(error.orig, "sqlstate", None) or ""
     if state == "42501" and (error.statement is None or _PLAIN_SELECT.match(error.statement)):
         return InfrastructureError(NO_ACCESS_MESSAGE)  # refused while connecting or reading
+    if state and error.statement is None and _UNPROVEN_SERVER.search(str(error.orig)):
+        return InfrastructureError(_UNPROVEN_SERVER_MESSAGE)
     if known := _SERVER_ERRORS.get(state) or _SERVER_ERRORS.get(state[:2]):
         return known[0](known[1])
     if isinstance(error, ProgrammingError) and not error.connection_invalidated:

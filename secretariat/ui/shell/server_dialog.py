@@ -82,10 +82,10 @@ class ServerDialog(ModalDialog):
                 (self.port, _("Port")),
             )
         }
-        hint = _("Optional. Without it, the connection is encrypted but the server’s identity is not checked.")
+        hint = _("Optional. It strengthens the check of the server’s identity.")
         certificate = FieldRow(_("Certificate of the server"), self.certificate, help=hint)
         certificate.add_link(button(_("Choose…"), "link", compact=True, on=self._choose_certificate))
-        risk = _("Anybody on the same network could then read your members’ data, or take your password.")
+        risk = _("Anybody on the same network could then read or change your members’ data.")
         host, database, user, password, port = self._rows.values()
         self.options = wrap_layout(
             column(row((port, 1), (column(), 3)), certificate, self.allows_plain, label(risk, "small", wrap=True))
