@@ -290,8 +290,9 @@ class Store:
 
     @contextmanager
     def _write(self, message: str, values: dict[str, object], *, is_upkeep: bool) -> Iterator[WriteUnit]:
-        if self.read_only_error is not None or not is_upkeep:
-            self.check_permission(Permission.COMMON)
+        if self.read_only_error is not None or (self.is_read_only and not is_upkeep):
+            # What the action needs is not known yet, so name only those who may do everything.
+            raise self._build_refusal(Permission.ADMINISTRATION)
         live = self._live_file
         if live is not None:
             self._check_not_taken_over()

@@ -25,7 +25,13 @@ class Association(Record):
     """Store the single association of a file (id 1)."""
 
     __tablename__ = "association"
-    __column_permissions__ = {"enabled_features": Permission.ADMINISTRATION, "accounting_basis": Permission.MONEY}  # noqa: RUF012
+    __column_permissions__ = {  # noqa: RUF012
+        "enabled_features": Permission.ADMINISTRATION,
+        "accounting_basis": Permission.MONEY,
+        "iban": Permission.MONEY,
+        "bic": Permission.MONEY,
+        "account_holder": Permission.MONEY,
+    }
 
     name: Mapped[str]
     short_name: Mapped[str] = mapped_column(default="")

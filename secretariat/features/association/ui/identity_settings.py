@@ -32,6 +32,7 @@ from secretariat.features.association.rules import (
 )
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import FormSection
+from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
@@ -143,6 +144,7 @@ class IdentitySection(FormSection):
             12,
             help=_("Copy the name on your bank details if it differs from the association’s name."),
         )
+        restrict(Permission.MONEY, *(form.fields[key].control for key in ("iban", "bic", "account_holder")))
         form.add(
             "currency",
             _("Currency"),
