@@ -13,6 +13,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.features.member_directory.ui.form_value_conversion import build_member_form_values
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.rules import CHANNEL_LABELS, Channel
+from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.features.members.text import format_discount
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import label
@@ -21,6 +22,26 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 if TYPE_CHECKING:
     from secretariat.features.member_directory.ui.editor import MemberEditor
     from secretariat.features.member_directory.ui.page_data import MemberEditorData
+
+
+class ConcurrentMemberEdits:
+    """Compare what the user typed with what a colleague saved; ``conflicts`` are the keys that need a choice."""
+
+    def __init__(self, editor: MemberEditor, fresh: MemberEditorData) -> None:
+        original = build_member_form_values(editor.data)
+        self.typed = editor.form.values()
+        self.stored = build_member_form_values(fresh)
+        different = [key for key, value in self.typed.items() if self.stored.get(key, value) != value]
+        mine = {key for key in different if self.typed[key] != original.get(key)}
+        self._theirs = {key for key in different if self.stored[key] != original.get(key)}
+        disputed = mine & self._theirs
+        if mine.intersection(LOCATION_FACTS) and self._theirs.intersection(LOCATION_FACTS):
+            disputed.update(LOCATION_FACTS)  # the halves of two addresses may not make one
+        self.conflicts = [key for key in different if key in disputed]
+
+    def merge(self) -> dict[str, Any]:
+        """Return the typed values with the colleague's changes over them."""
+        return self.typed | {key: self.stored[key] for key in self._theirs}
 
 
 class MemberConflictDialog(ModalDialog):
@@ -39,18 +60,9 @@ class MemberConflictDialog(ModalDialog):
             size=QSize(760, 480),
         )
         self._page = page
-        self._typed_values = editor.form.values()
-        before, self._stored_values = build_member_form_values(editor.data), build_member_form_values(fresh)
-        self._original_values = before
+        self._edits = ConcurrentMemberEdits(editor, fresh)
         titles = {key: field.title.text() for key, field in editor.form.fields.items()}
-        self.keys = [
-            key
-            for key in self._typed_values
-            if key in self._stored_values
-            and self._typed_values[key] != before.get(key)
-            and self._stored_values[key] != before.get(key)
-            and self._stored_values[key] != self._typed_values[key]
-        ]
+        self.keys = self._edits.conflicts
         self._choices: dict[str, QButtonGroup] = {}
         grid_widget = QWidget()
         grid = QGridLayout(grid_widget)
@@ -66,12 +78,9 @@ class MemberConflictDialog(ModalDialog):
         holder = Panel("surface", margins=(0, 0, 8, 0))
         holder.add(grid_widget, None)
         self.body.addWidget(ScrollColumn(holder), 1)
-        if not self.keys:
-            self.set_subtitle(_("The changes affect different fields. All of them will be kept."))
         self.add_button(_("Go back to the form"), on=self.reject)
-        count = len(self.keys)
         self.add_button(
-            ngettext("Save with this choice", "Save with these choices", max(count, 1)),
+            ngettext("Save with this choice", "Save with these choices", len(self.keys)),
             "primary",
             icon="check",
             on=self.resolve,
@@ -80,7 +89,7 @@ class MemberConflictDialog(ModalDialog):
     def _add_line(self, grid: QGridLayout, line: int, key: str, title: str) -> None:
         grid.addWidget(label(title, "medium"), line, 0)
         group = QButtonGroup(self)
-        for index, value in enumerate((self._stored_values[key], self._typed_values[key])):
+        for index, value in enumerate((self._edits.stored[key], self._edits.typed[key])):
             choice = QRadioButton(self._format_value(key, value))
             source_label = (_("Saved value"), _("Your value"))[index]
             choice.setAccessibleName(f"{title}, {source_label}: {choice.text()}")
@@ -94,16 +103,10 @@ class MemberConflictDialog(ModalDialog):
         self._choices[key].button(int(mine)).setChecked(True)
 
     def resolve(self) -> None:
-        """Close the dialog and emit the merged values.
-
-        The stored value wins unless only this user changed the field, or this user's value was selected.
-        """
-        values: dict[str, Any] = {}
-        for key, mine in self._typed_values.items():
-            is_mine = mine != self._original_values.get(key)
-            if key in self._choices:
-                is_mine = self._choices[key].checkedId() == 1
-            values[key] = mine if is_mine or key not in self._stored_values else self._stored_values[key]
+        """Close the dialog and emit the merged values, with the selected one for each conflict."""
+        values = self._edits.merge()
+        for key, choice in self._choices.items():
+            values[key] = self._edits.typed[key] if choice.checkedId() == 1 else self._edits.stored[key]
         self.accept()
         self.resolved.emit(values)
 

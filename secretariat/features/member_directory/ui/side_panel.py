@@ -235,7 +235,7 @@ class MemberEditorController(QObject):
             act(
                 self.page.context,
                 lambda _progress: load_member_editor_data(app, party_id),
-                on_done=self._open_conflict_dialog,
+                on_done=self._merge_concurrent_edits,
                 owner=self,
             )
             return
@@ -243,11 +243,18 @@ class MemberEditorController(QObject):
             editor.form.focus("admitted_by")
         editor.show_error(error)
 
-    def _open_conflict_dialog(self, fresh: MemberEditorData) -> None:
-        from secretariat.features.member_directory.ui.edit_conflict_dialog import MemberConflictDialog
+    def _merge_concurrent_edits(self, fresh: MemberEditorData) -> None:
+        from secretariat.features.member_directory.ui.edit_conflict_dialog import (
+            ConcurrentMemberEdits,
+            MemberConflictDialog,
+        )
 
         editor = self.editor
         if editor is None:
+            return
+        edits = ConcurrentMemberEdits(editor, fresh)
+        if not edits.conflicts:
+            self._resolve_conflict(fresh, edits.merge())
             return
         dialog = MemberConflictDialog(self.page, editor, fresh)
         dialog.resolved.connect(lambda values: self._resolve_conflict(fresh, values))

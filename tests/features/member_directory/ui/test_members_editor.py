@@ -374,26 +374,3 @@ def test_the_page_says_the_words_of_the_form_in_french(editing: MembersPage) -> 
     assert editor is not None
     assert editor.title.text() == _("New member") == "Nouvel adhérent"
     assert editor.record.text() == "Créer l’adhérent"
-
-
-@pytest.mark.parametrize(("key", "conflicts"), [("website", []), ("street", ["street", "city"])])
-def test_different_fields_are_both_saved_unless_they_make_one_address(
-    page: MembersPage, app: Application, qtbot: Any, key: str, conflicts: list[str]
-) -> None:
-    party_id = page.view.current_row().id
-    page.edit_record()
-    settle(page, qtbot)
-    type_in(page, key, "https://nous.example", qtbot)
-    with other_workstation(app) as other:
-        version = other.members.member(party_id).version
-        other.members.edit_member(EditMember(party_id=party_id, version=version, city="Ailleurs"))
-    page.editing.editor.submit()  # type: ignore[union-attr]
-    if conflicts:
-        dialog = asked_of_both(qtbot)
-        assert dialog.keys == conflicts
-        dialog.choose("city", mine=False)
-        dialog.resolve()
-    settle(page, qtbot)
-    assert not page.editing.is_open
-    saved = app.members.member(party_id)
-    assert (getattr(saved, key), saved.city) == ("https://nous.example", "Ailleurs")

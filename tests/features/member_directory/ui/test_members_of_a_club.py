@@ -23,7 +23,14 @@ from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.bulk_edit_dialogs import BulkEditDialog
 from secretariat.features.member_directory.ui.edit_conflict_dialog import MemberConflictDialog
 from secretariat.features.member_directory.ui.page import MembersPage
-from secretariat.features.members.commands import AddMember, BulkChange, NewAddress, NewGuardian, SaveCustomField
+from secretariat.features.members.commands import (
+    AddMember,
+    BulkChange,
+    EditMember,
+    NewAddress,
+    NewGuardian,
+    SaveCustomField,
+)
 from secretariat.features.members.routes import ActivityMembersRoute
 from secretariat.features.members.rules import AddressKind, PartyKind
 from secretariat.features.members.rules.discounts import Discount
@@ -297,3 +304,27 @@ def test_an_activity_given_to_ticked_members_is_a_group_to_search_filter_and_pri
     wait(club)
     assert list_first_names(club) == ["Annie", "Michel"]
     assert "Piano" in club.view.notes(club.view.shown_rows())[0]
+
+
+@pytest.mark.parametrize(
+    ("key", "typed", "conflicts"), [("email", "zoe@example.org", []), ("street", "9 rue Neuve", ["street", "city"])]
+)
+def test_concurrent_edits_of_different_fields_ask_only_within_the_address(
+    club: MembersPage, key: str, typed: str, conflicts: list[str]
+) -> None:
+    members = club.app.members
+    zoe = members.member(find_row(club, "Zoé").id)
+    editor = open_form(club, "Zoé")
+    editor.form.fields[key].control.setText(typed)
+    with RetryableOperation(device="Autre poste").activate():
+        members.edit_member(EditMember(party_id=zoe.id, version=zoe.version, city="Ailleurs"))
+    editor.submit()
+    wait(club)
+    if conflicts:
+        dialog = find_dialog(club, MemberConflictDialog)
+        assert dialog.keys == conflicts
+        dialog.choose("city", mine=False)
+        dialog.resolve()
+        wait(club)
+    saved = members.member(zoe.id)
+    assert (getattr(saved, key), saved.city, club.editing.is_open) == (typed, "Ailleurs", False)
