@@ -10,7 +10,6 @@ from pathlib import Path
 import pytest
 from sqlalchemy import text
 
-from tests.helpers.impostor_server import AUTHENTICATION_REQUESTS, run_impostor
 from secretariat.bootstrap import open_association
 from secretariat.core import credentials
 from secretariat.core.errors import InfrastructureError, UserError
@@ -21,6 +20,7 @@ from secretariat.db.errors import MissingDatabaseError, ReadOnlyError, WrongPass
 from secretariat.db.migrate import list_revisions
 from secretariat.db.store import Store
 from secretariat.features.members.models import Category
+from tests.helpers.impostor_server import AUTHENTICATION_REQUESTS, run_impostor
 from tests.helpers.office_server import OfficeServer, find_free_port, make_certificate, run_office_server
 
 

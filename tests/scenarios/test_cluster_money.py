@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.text_normalization import collapse_spaces
-from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.commands import CompleteSender, CreateAssociation
 from secretariat.features.association.rules.settings_and_statute_enums import MeetingKind
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.service import BankService
@@ -31,7 +31,7 @@ from secretariat.features.ledger.rules.entries import TargetKind
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState
-from secretariat.features.meetings.commands import CompleteSender, SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.text import format_notice_warning
 from secretariat.features.meetings.voting.commands import RecordCounts
@@ -205,7 +205,7 @@ def hold_same_day_assembly(app: Application, clock: FixedClock) -> None:
     """Convene and hold an assembly on one day, with two votes online and two in the room."""
     app.association.set_feature_enabled("evoting", is_enabled=True)
     set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)  # the only rule recorded; imports need it
-    app.meetings.complete_sender(CompleteSender(signatory="Anne Aubert", title="Présidente"))
+    app.association.complete_sender(CompleteSender(signatory="Anne Aubert", title="Présidente"))
     meeting_id = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=time(14), room="Siège")
     )

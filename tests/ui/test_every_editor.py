@@ -79,7 +79,7 @@ from secretariat.core.routes import CommitteesRoute
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.accounts_tab.transaction_routes import AccountListRoute
-from secretariat.features.association.commands import SetStatute, SetTemplate
+from secretariat.features.association.commands import CompleteSender, SetStatute, SetTemplate
 from secretariat.features.association.models import Association, AssociationSignatory
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.charters.commands import RecordLobbyingApproach, RecordSignatures
@@ -125,7 +125,7 @@ from secretariat.features.ledger.commands import (
 )
 from secretariat.features.ledger.models import Account, Transaction
 from secretariat.features.ledger.rules import CategoryKey
-from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveDocument
+from secretariat.features.meetings.commands import RecordPresence, SaveDocument
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.live_meeting.commands import (

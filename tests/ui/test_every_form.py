@@ -42,8 +42,8 @@ from secretariat.features.dues.ui.payment_form_lines import ChequeLine, OtherMem
 from secretariat.features.dues.ui.scale_amounts_editor import BracketRow
 from secretariat.features.dues.ui.shared.rates_editor import RateLine
 from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAccountDialog
+from secretariat.features.mail.ui.composer.sender_dialog import ask_missing_sender
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog
-from secretariat.features.meetings.ui.sender_dialog import ask_missing_sender
 from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
 from secretariat.features.member_directory.ui.import_questions import ImportRateRow
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
@@ -92,7 +92,7 @@ ELSEWHERE = {
     BookForm: "the base of three forms that are walked",
     open_opening_balances_form: "test_transactions_page.py: the demonstration has its opening balances",
     OfficersForm: "test_first_assembly.py: the demonstration has its officers",
-    ask_missing_sender: "test_first_assembly.py: the demonstration has its address",
+    ask_missing_sender: "test_sender_question.py: the demonstration has its address",
     WorkstationSection: "no button: each field holds as soon as it is chosen",
 }
 MONEY_ELSEWHERE = {

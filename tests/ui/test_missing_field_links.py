@@ -25,10 +25,13 @@ def test_a_convocation_that_nobody_signs_leads_to_the_signatories(opened: MainWi
         association.remove_signatory(signatory.id)
     composer: Any = show(opened, "desk")
     hands.wait(1000)
-    assert composer.message.change.text() == "Ajouter un signataire"
+    first_dialog: Any = QApplication.activeModalWidget()
+    first_dialog.reject()
+    hands.wait()
+    assert composer.message.change.text() == "Compléter"
     hands.click(composer.message.change)
     dialog: Any = QApplication.activeModalWidget()
-    assert dialog.section("signatories").isVisible()
+    assert list(dialog.form.fields) == ["signatory", "title"]
     dialog.reject()
 
 
@@ -37,10 +40,9 @@ def test_a_convocation_without_a_seat_leads_to_the_address(opened: MainWindow, h
         unit.get(Association, 1).city = ""
     composer: Any = show(opened, "desk")
     hands.wait(1000)
-    assert "adresse" in composer.message.change.text()
-    hands.click(composer.message.change)
+    assert not composer.foot.send.isEnabled()
     dialog: Any = QApplication.activeModalWidget()
-    assert dialog.section("association").isVisible()
+    assert list(dialog.form.fields) == ["street", "postcode", "city"]
     dialog.reject()
 
 

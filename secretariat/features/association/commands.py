@@ -123,6 +123,28 @@ class SaveSignatory:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class CompleteSender:
+    """Give the association the address, e-mail or signatory that its letters lack; empty fields change nothing."""
+
+    territory: Territory = Territory.METROPOLE
+    street: str = ""
+    postcode: str = ""
+    city: str = ""
+    email: str = ""
+    signatory: str = ""
+    title: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("street", "postcode", "city", "email", "signatory", "title")
+        check.parse("postcode", lambda text: check_postcode(text, self.territory.value))
+        check.parse("email", check_email)
+        if self.signatory:
+            check.require("title")
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class SetStatute:
     """Record a rule of the statutes with its effective date and article.
 

@@ -22,6 +22,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.commands import (
+    CompleteSender,
     CreateAssociation,
     SaveSignatory,
     SetStatute,
@@ -142,6 +143,19 @@ class AssociationService(BaseService):
         elif association.automatic_dues_from is None:
             period = compute_membership_period(association.year_kind, association.year_start_month, self._today(unit))
             association.automatic_dues_from = period.starts_on
+
+    def complete_sender(self, command: CompleteSender) -> None:
+        """Save the association's address and e-mail, and a signatory, who is added unless one has this name."""
+        with self._store.write(N_("Association settings changed")) as unit:
+            association = queries.load_association(unit.session)
+            for name in ("street", "postcode", "city", "email"):
+                setattr(association, name, getattr(command, name) or getattr(association, name))
+            if command.signatory:
+                query = select(AssociationSignatory).where(AssociationSignatory.name == command.signatory)
+                signatory = unit.session.scalar(query) or AssociationSignatory(name=command.signatory)
+                signatory.title = command.title
+                signatory.is_default = True
+                unit.add(signatory)
 
     def set_logo(self, image: bytes | None) -> None:
         """Store the logo image, or remove it if ``image`` is None."""

@@ -26,11 +26,9 @@ _MAX_LISTED_DATES = 4
 class TaxReceiptLetters(LetterCorrespondence):
     """Render one tax receipt per addressee id. The template may change; the issued mentions never do."""
 
-    receipts: Mapping[int, TaxReceiptRow]
+    is_signed = False
 
-    @property
-    def signers(self) -> tuple[()]:
-        return ()
+    receipts: Mapping[int, TaxReceiptRow]
 
     def is_member(self, addressee: Addressee) -> bool:
         return False

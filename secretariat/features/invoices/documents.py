@@ -26,6 +26,8 @@ from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart,
 class InvoiceLetters(LetterCorrespondence):
     """Render one invoice or credit note per party id; the amount to pay follows the current state of the debt."""
 
+    is_signed = False
+
     invoices: Mapping[int, InvoiceRow]
     debts: Mapping[int, InvoicedDebt]
 
@@ -70,12 +72,7 @@ class InvoiceLetters(LetterCorrespondence):
             letter,
             parts=(*parts, *(part for part in required_parts if part not in parts)),
             place_and_date=_("{city}, {date}", city=city, date=format_date(invoice.issued_on)),
-            signatories=(),
         )
-
-    @property
-    def signers(self) -> tuple[()]:
-        return ()
 
     def build_factur_x(self, addressee: Addressee) -> bytes:
         """Return the Factur-X XML of the invoice; empty if no VAT is charged or it is cancelled.

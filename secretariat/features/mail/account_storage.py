@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import asdict, fields
 from hashlib import sha256
@@ -111,6 +111,14 @@ class MailAccountStorage:
 
     def choose_sender(self, sender: str) -> None:
         self._update_choices(sender=sender)
+
+    @property
+    def asked_sender_details(self) -> frozenset[str]:
+        """Return the values of ``SenderDetail`` about which this computer's user has answered."""
+        return frozenset(self._get_choices().get("asked", ()))
+
+    def mark_sender_details_asked(self, details: Iterable[str]) -> None:
+        self._update_choices(asked=sorted(self.asked_sender_details.union(details)))
 
     def save(self, account: MailAccount) -> None:
         """Add an account or replace the one with its address, then confirm and choose it on this computer."""

@@ -27,6 +27,7 @@ from secretariat.features.mail.family_letters import (
 )
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
 from secretariat.features.mail.rules import BILLING_MAILING_KINDS
+from secretariat.features.mail.sender_details import SenderDetail, find_missing_sender_details
 from secretariat.features.mail.text.merge_fields import (
     MEMBER_FACT_FIELDS,
     build_association_values,
@@ -59,13 +60,17 @@ LETTER = "letter"
 """Enclosure key of the letter itself when it is attached to an e-mail."""
 
 
+def build_signatory(name: str, title: str = "", *, is_default: bool = True) -> SignatoryRow:
+    """Build a signatory who is not among the association's."""
+    return SignatoryRow(id=0, version=0, name=name, title=title, position=0, is_default=is_default, signature=None)
+
+
 class ObstacleSource(enum.Enum):
     """Data that the user must edit to unblock a correspondence."""
 
     TEXT = enum.auto()
     SUBJECT = enum.auto()  # the meeting or press release that the mail is about
-    IDENTITY = enum.auto()
-    SIGNATORIES = enum.auto()
+    SENDER = enum.auto()
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -136,6 +141,15 @@ class Correspondence(ABC):
     def is_quick_message(self) -> bool:
         """Return whether this is a note from whoever writes it, rather than an official letter."""
         return False
+
+    @property
+    def is_informal(self) -> bool:
+        """Return whether this mail can do without the association's details, unless it is printed."""
+        return self.is_quick_message
+
+    def list_missing_sender_details(self) -> list[SenderDetail]:
+        """List what these letters should say about their sender, but cannot."""
+        return []
 
     def list_signer_choices(self) -> list[tuple[str, str]]:
         """List the possible signatures as (key for ``with_sole_signer``, label); the empty key is the default."""
@@ -258,15 +272,28 @@ class Correspondence(ABC):
 class LetterCorrespondence(Correspondence):
     """Render ordinary letters to members; subclasses add their own merge fields and placeholders.
 
-    ``readers`` holds the possible recipients by party id.
+    ``readers`` holds the possible recipients by party id. ``is_signed`` tells whether the signatories sign.
     """
+
+    is_signed: ClassVar[bool] = True
 
     stationery: Stationery
     readers: Mapping[int, MemberAddressee]
 
     @property
     def signers(self) -> Sequence[SignatoryRow]:
-        return self.stationery.signatories
+        """Return the signatories, or else the writer. A quick message may be left unsigned on purpose."""
+        if not self.is_signed:
+            return ()
+        writer = self.stationery.actor
+        if self.stationery.signatories or self.is_quick_message or not writer:
+            return self.stationery.signatories
+        return (build_signatory(writer),)
+
+    def list_missing_sender_details(self) -> list[SenderDetail]:
+        stationery = self.stationery
+        needs_signer = self.is_signed and not self.is_quick_message
+        return find_missing_sender_details(stationery.association, stationery.signatories, needs_signer=needs_signer)
 
     def with_signers(self, signers: tuple[SignatoryRow, ...]) -> Self:
         return replace(self, stationery=replace(self.stationery, signatories=signers))
@@ -331,7 +358,7 @@ class LetterCorrespondence(Correspondence):
             parts=self._build_parts(addressee, values),
             signatories=tuple(
                 DocumentSignatory(role=signatory.title, name=signatory.name, image=signatory.signature)
-                for signatory in stationery.signatories
+                for signatory in self.signers
                 if signatory.is_default
             ),
             place_and_date=format_place_and_date(stationery.association.city, stationery.on),

@@ -160,21 +160,3 @@ class SaveMinutes:
     chaired_by: str = ""
     secretary: str = ""
     version: int | None = None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class CompleteSender:
-    """Give the association the address or the signatory that a convocation lacks; empty fields change nothing."""
-
-    street: str = ""
-    postcode: str = ""
-    city: str = ""
-    signatory: str = ""
-    title: str = ""
-
-    def __post_init__(self) -> None:
-        check = FieldValidator(self)
-        check.collapse_all_spaces()
-        if self.signatory:
-            check.require("title")
-        check.finish()

@@ -11,6 +11,7 @@ from urllib.parse import quote
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, Reason, _, ngettext, pgettext
+from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.merge_fields import format_place_and_date
@@ -35,6 +36,8 @@ class NewsletterLetters(LetterCorrespondence):
     convened to each meeting. ``registered`` maps party id, event key and attendee name to True for a place or False for
     the waiting list.
     """
+
+    is_signed = False
 
     issue: IssueDetail
     domains: Mapping[int, frozenset[str]]
@@ -213,17 +216,25 @@ class NewsletterLetters(LetterCorrespondence):
 
     def _build_unsubscribe_part(self, addressee: Addressee, *, by_email: bool) -> LetterPart:
         """Build the closing part, with unsubscribe links or the association's contact details."""
-        association = self.stationery.association
-        if not by_email or not association.email:
-            phone = locale_formatting.format_phone(association.phone) if association.phone else ""
-            contact = ", ".join(filter(None, (phone, association.email))) or association.name
-            return LetterParagraphs(
-                paragraphs=(_("To register, or to receive this letter no more: {contact}", contact=contact),)
-            )
+        if not by_email or not self.stationery.association.email:
+            return LetterParagraphs(paragraphs=(self._format_unsubscribe_notice(by_email=by_email),))
         actions = [(_("the letter"), self._build_mailto(_(UNSUBSCRIBE_SUBJECTS[Purpose.NEWSLETTER])))]
         if self.find_tenders(addressee):
             actions.append((_("the calls for tenders"), self._build_mailto(_(UNSUBSCRIBE_SUBJECTS[Purpose.TENDERS]))))
         return LetterNews(items=(NewsItem(day=_("Unsubscribe from:"), actions=tuple(actions)),))
+
+    def _format_unsubscribe_notice(self, *, by_email: bool) -> str:
+        """Say how to unsubscribe where there can be no link."""
+        if by_email:
+            return _("To register, or to receive this letter no more, reply to this message.")
+        association = self.stationery.association
+        phone = locale_formatting.format_phone(association.phone) if association.phone else ""
+        contact = ", ".join(filter(None, (phone, association.email)))
+        if not contact and association.street:
+            contact = format_registered_address(association)
+        if not contact:
+            return _("To register, or to receive this letter no more, tell an officer of the association.")
+        return _("To register, or to receive this letter no more: {contact}", contact=contact)
 
     def _build_mailto(self, subject: str) -> str:
         """Return a ``mailto:`` link to the association with the given subject."""

@@ -21,7 +21,7 @@ from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
 from secretariat.features.mail.rows import Addressee, MailAttachment, build_addressee
-from secretariat.features.mail.service.common_letter_data import LetterServiceBase
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase, fall_back_on_sending_address
 from secretariat.features.mail.text.template_engine import compile_template
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
@@ -74,6 +74,7 @@ class NewsletterLettersActions(LetterServiceBase):
             recipients = load_newsletter_recipients(session, on, readers)
             greeting = next(block.text for block in issue.blocks if block.kind is BlockKind.GREETING)
             frame = self._load_letter_fields(unit, NEWSLETTER, recipients.values())
+            frame["stationery"] = fall_back_on_sending_address(unit, frame["stationery"])
             letters = NewsletterLetters(
                 **frame | {"subject": issue.subject, "body": greeting, "enclosures": ()},
                 title=_("Newsletter"),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
@@ -10,7 +11,7 @@ from typing import Any
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_date
+from secretariat.core.locale_formatting import format_date, format_phone
 from secretariat.core.text_normalization import add_non_breaking_spaces
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.correspondence import LetterCorrespondence
@@ -77,6 +78,8 @@ def _lay_out_release(release: PressReleaseContent, accent: str, size: float) -> 
     return strips
 
 
+_EMAIL_OR_PHONE = re.compile(r"@|(\d[\s.-]?){6}")
+
 RELEASE_PDF_KEY = "release"
 """Enclosure key of the release's PDF."""
 
@@ -85,11 +88,22 @@ def _split_paragraphs(text: str) -> tuple[str, ...]:
     return tuple(filter(None, map(str.strip, add_non_breaking_spaces(text).splitlines())))
 
 
+def _complete_contact(contact: str, association: AssociationDetail) -> str:
+    """Add the association's telephone and e-mail to a press contact that gives neither."""
+    if _EMAIL_OR_PHONE.search(contact):
+        return contact
+    phone = format_phone(association.phone) if association.phone else ""
+    return ", ".join(filter(None, (contact, phone, association.email)))
+
+
 def build_release_document(release: ReleaseRow, association: AssociationDetail) -> PressReleaseContent:
     """Build the printable content of a press release, headed by its embargo while that lasts."""
     embargo_at = release.embargo_at if release.is_embargoed else None
     quote = add_non_breaking_spaces(" ".join(release.quote.split())).strip('«»"“” \u00a0')
-    notes = ((_("About the association"), release.about), (_("Press contact"), release.contact))
+    notes = (
+        (_("About the association"), release.about),
+        (_("Press contact"), _complete_contact(release.contact, association)),
+    )
     return PressReleaseContent(
         dateline=_("{city}, {date}", city=association.city, date=format_date(release.dated_on)),
         embargo=_("Under embargo until {moment}", moment=format_embargo(embargo_at)) if embargo_at else "",
@@ -110,6 +124,8 @@ def _strip_bold_tags(text: str) -> str:
 @dataclass(frozen=True, kw_only=True)
 class PressReleaseLetters(LetterCorrespondence):
     """Build e-mails with the whole release in the body, where journalists read it, plus its PDF."""
+
+    is_signed = False
 
     release: ReleaseRow
 
@@ -149,12 +165,7 @@ class PressReleaseLetters(LetterCorrespondence):
         opt_out_notice = LetterParagraphs(
             paragraphs=(_("To stop receiving our press releases, simply reply to this message."),)
         )
-        return replace(base_letter, parts=(*base_letter.parts, opt_out_notice), signatories=())
-
-    @property
-    def signers(self) -> tuple[()]:
-        """Return no signers: a release names a press contact instead."""
-        return ()
+        return replace(base_letter, parts=(*base_letter.parts, opt_out_notice))
 
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         return (*super().build_enclosures(addressee, keys), *((self._file,) if RELEASE_PDF_KEY in keys else ()))

@@ -13,7 +13,7 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.mail.correspondence import ObstacleSource
 from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.mail.rows import Enclosure, build_addressee, build_guest_recipient, find_already_sent_reason
-from secretariat.features.mail.service.common_letter_data import LetterServiceBase
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase, fall_back_on_sending_address
 from secretariat.features.press import queries
 from secretariat.features.press.documents import (
     RELEASE_PDF_KEY,
@@ -67,10 +67,8 @@ class PressDocumentsService(LetterServiceBase):
     def write_release(self, release_id: int, target: Target) -> int:
         """Write a press release as a PDF and return the page count. Raises ``NotFoundError``."""
         with self._store.read() as unit:
-            release, letter_stationery = (
-                self._load_release(unit, release_id),
-                load_stationery(unit.session, self._today(unit), ""),
-            )
+            release = self._load_release(unit, release_id)
+            letter_stationery = fall_back_on_sending_address(unit, load_stationery(unit.session, self._today(unit), ""))
         return write_release(
             target,
             build_letterhead(letter_stationery.association, letter_stationery.logo),
@@ -104,6 +102,7 @@ class PressDocumentsService(LetterServiceBase):
                     replace(recipient, exclusion_reason=exclusion, may_be_included=False) if exclusion else recipient
                 )
             frame = self._load_letter_fields(unit, RELEASE, recipients.values())
+            frame["stationery"] = fall_back_on_sending_address(unit, frame["stationery"])
             frame["enclosures"] = (Enclosure(key=RELEASE_PDF_KEY, label=_(RELEASE.label), is_personal=False),)
             return PressReleaseLetters(
                 **frame,

@@ -10,15 +10,15 @@ from pathlib import Path
 import pytest
 from sqlalchemy import func, select, update
 
-from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.features.association.commands import UpdateAssociation
 from secretariat.application import Application
 from secretariat.bootstrap import new_association, open_association
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.roles import Permission, Role
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.errors import RoleError, UnknownUserError
+from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.association.user_accounts import SaveUserAccount
 from secretariat.features.ledger.models import Account, Transaction
 from secretariat.features.members.commands import ChangeState

@@ -6,12 +6,13 @@ from decimal import Decimal
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.features.association.commands import CompleteSender
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.ledger.rules import PaymentMethod
-from secretariat.features.meetings.commands import CompleteSender, SaveMeeting
+from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.members.commands import ChangeState, NewGuardian
 from secretariat.features.members.rules import State
@@ -83,7 +84,7 @@ def test_next_season_with_new_rates_leavers_a_new_family_and_a_new_adult(app: Ap
 
 def test_letters_and_totals_name_a_household_once(app: Application) -> None:
     rates = create_club(app)
-    app.meetings.complete_sender(CompleteSender(city="Riom", signatory="Françoise Allain", title="Présidente"))
+    app.association.complete_sender(CompleteSender(city="Riom", signatory="Françoise Allain", title="Présidente"))
     michel, annie = (add_person(app, name, category_id=rates["Couple"]) for name in ("Michel Duval", "Annie Duval"))
     app.members.group_into_household([michel, annie])
     dues = "la cotisation 2026-2027 de Michel Duval et Annie Duval"

@@ -12,7 +12,7 @@ from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.rules import Channel
 from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.press.letters import PressDocumentsService
-from secretariat.pdf.letter_to_email import render_letter_text
+from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.services.dues_letters_sample import addressee, create_debtors
@@ -32,7 +32,10 @@ def test_newsletter_always_says_how_to_unsubscribe(app: Application) -> None:
     assert "cette lettre, répondez à ce message" in read_first(load_letters())
     assert "cette lettre, prévenez un responsable" in read_first(load_letters(), by_email=False)
     app.mail_accounts.save(ACCOUNT)
-    assert f"mailto:{ACCOUNT.address}?subject=" in read_first(load_letters())
+    letters = load_letters()
+    html = render_letter_html(letters.build_letter(letters.addressees[0], by_email=True))
+    assert f"mailto:{ACCOUNT.address}?subject=" in html
+    assert ACCOUNT.address in read_first(letters)
     assert f"cette lettre : {ACCOUNT.address}" in read_first(load_letters(), by_email=False)
 
 
@@ -62,7 +65,7 @@ def test_only_a_queued_email_delays_reminders_beyond_one_interval(
     party_id = create_debtors(app)["Horizon"]
     prepare = app.dues_letters.prepare_reminders
     queue_mailing(app, prepare(), {party_id: (channel,)}, enclosures=(), sender=ACCOUNT.address)
-    clock.advance(timedelta(days=29))
+    clock.instant += timedelta(days=29)
     assert addressee(prepare(), party_id).exclusion_reason is not None
-    clock.advance(timedelta(days=1))
+    clock.instant += timedelta(days=1)
     assert (addressee(prepare(), party_id).exclusion_reason is None) == (channel is Channel.PAPER)

@@ -10,11 +10,12 @@ from secretariat.application import Application
 from secretariat.core.i18n import get_language, set_language
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.questions import answering
+from secretariat.features.association.commands import CompleteSender
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.ledger.rules import PaymentMethod
-from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveMeeting
+from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.planning.rules import compute_agenda_years
 from secretariat.features.meetings.rules import AttendanceStatus, RollEntry
@@ -41,7 +42,7 @@ def french() -> Iterator[None]:
 @pytest.fixture
 def families(app: Application) -> Families:
     create_club(app)
-    app.meetings.complete_sender(CompleteSender(city="Riom", signatory="Françoise Allain", title="Présidente"))
+    app.association.complete_sender(CompleteSender(city="Riom", signatory="Françoise Allain", title="Présidente"))
     return add_families(app)
 
 

@@ -38,7 +38,6 @@ _PERFORMERS = {
     "meetings/": SECRETARY,
     "meetings/service/agenda_and_documents:remove_document": BOTH,
     "meetings/service/agenda_and_documents:save_document": BOTH,
-    "meetings/service/convocations:complete_sender": BOTH,
     "members/": BOTH,
     "members/service/categories_fields_and_lists:remove_college": SECRETARY,
     "members/service/categories_fields_and_lists:save_college": SECRETARY,

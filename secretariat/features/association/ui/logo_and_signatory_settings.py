@@ -137,7 +137,7 @@ class SignatoriesSection(SettingsSection):
             context.drafts,
             "signatory",
             partial(SignatoryCard, self),
-            empty=_("There is no signatory. Letters are not signed."),
+            empty=_("There is no signatory. Letters are signed by whoever writes them."),
             spacing=12,
         )
         self.add_button = button(_("Add a signatory"), icon="plus", on=self.list.add)

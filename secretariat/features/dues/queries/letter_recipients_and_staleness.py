@@ -63,7 +63,7 @@ from secretariat.features.ledger.rules import (
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage, has_changed_since_mailing
 from secretariat.features.mail.rows import build_guest_recipient
-from secretariat.features.mail.rules import SENT_STATES, UNDELIVERED_STATES, MessageState
+from secretariat.features.mail.rules import MANUAL_SEND_STATES, SENT_STATES, UNDELIVERED_STATES, MessageState
 from secretariat.features.members.models import Headcount, MemberActivity, MemberDiscount, Membership
 from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
@@ -397,8 +397,9 @@ def _load_reminder_history(session: Session, kinds: Collection[str]) -> dict[int
     zone = ZoneInfo(load_time_zone(session))
     replaced = select(Message.replaces_id).where(Message.replaces_id.is_not(None))
     guest = case((Message.party_id.is_(None), Message.address))
+    all_by_hand = func.min(case((Message.state.in_(MANUAL_SEND_STATES), 1), else_=0))
     query = (
-        select(Message.party_id, guest, Mailing.kind, Mailing.created_at, func.min(Message.sent_on))
+        select(Message.party_id, guest, Mailing.kind, Mailing.created_at, func.min(Message.sent_on), all_by_hand)
         .join(Mailing, Mailing.id == Message.mailing_id)
         # e-mail and paper copies count once
         .group_by(Message.party_id, guest, Mailing.id, Mailing.kind, Mailing.created_at)
@@ -410,9 +411,11 @@ def _load_reminder_history(session: Session, kinds: Collection[str]) -> dict[int
         )
     )
     history: dict[int | str, list[PastReminder]] = {}
-    for party_id, address, kind, created_at, sent_on in session.execute(query):
+    for party_id, address, kind, created_at, sent_on, by_hand in session.execute(query):
         created_on = created_at.astimezone(zone).date()
         history.setdefault(party_id or address or 0, []).append(
-            PastReminder(created_on=created_on, sent_on=sent_on, is_notice=kind == NOTICE)
+            PastReminder(
+                created_on=created_on, sent_on=sent_on, is_notice=kind == NOTICE, is_sent_by_hand=bool(by_hand)
+            )
         )
     return history

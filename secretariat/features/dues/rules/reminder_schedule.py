@@ -104,6 +104,7 @@ class PastReminder:
     created_on: date
     sent_on: date | None
     is_notice: bool = False
+    is_sent_by_hand: bool = False  # on paper or as a draft, so only the user knows whether it left
 
 
 def list_reminder_dates(history: Collection[PastReminder], since: date) -> tuple[date, ...]:
@@ -159,6 +160,12 @@ def find_reminder_hold(
 def _find_schedule_hold(
     since: date, history: Collection[PastReminder], on: date, cycle: ReminderSchedule, is_notice: bool
 ) -> ReminderHold | None:
+    # A letter that nobody marked as posted proves nothing, but must not stop the reminders for ever.
+    history = [
+        letter
+        for letter in history
+        if letter.sent_on or not letter.is_sent_by_hand or on < letter.created_on + cycle.every
+    ]
     if any(letter.sent_on is None for letter in history):
         return ReminderHold(ReminderHoldReason.UNSENT, max(letter.created_on for letter in history))
     sent = list_reminder_dates(history, since)

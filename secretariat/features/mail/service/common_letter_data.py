@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import io
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from functools import cache
 from typing import Any
+
+from sqlalchemy import select
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
@@ -18,6 +21,7 @@ from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail, Stationery
 from secretariat.features.mail.correspondence import LETTER
+from secretariat.features.mail.models import StoredMailAccount
 from secretariat.features.mail.queries import load_personal_document
 from secretariat.features.mail.rows import Enclosure, MailAttachment
 from secretariat.features.mail.text.template_engine import TemplateType
@@ -100,6 +104,14 @@ def build_previous_documents_enclosure(
         if messages
         else ()
     )
+
+
+def fall_back_on_sending_address(unit: ReadUnit, stationery: Stationery) -> Stationery:
+    """Give an association without an e-mail its latest sending address, for mail that must tell how to answer."""
+    if stationery.association.email:
+        return stationery
+    address = unit.session.scalar(select(StoredMailAccount.address).order_by(StoredMailAccount.id.desc()).limit(1))
+    return replace(stationery, association=replace(stationery.association, email=address or ""))
 
 
 class LetterServiceBase(BaseService):

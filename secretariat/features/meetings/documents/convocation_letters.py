@@ -20,6 +20,7 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.correspondence import Correspondence, LetterCorrespondence, ObstacleSource
 from secretariat.features.mail.family_letters import number_envelope_letters
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
+from secretariat.features.mail.sender_details import SenderDetail, find_missing_sender_details
 from secretariat.features.mail.text.template_engine import render_subject
 from secretariat.features.meetings.documents import ConvocationBuilder, ConvocationOptions, build_meeting_values
 from secretariat.features.meetings.models import Meeting
@@ -29,7 +30,7 @@ from secretariat.features.meetings.pdf.convocation import (
     write_convocations,
 )
 from secretariat.features.meetings.rows import ConvocationDraft, MeetingDetail, RecipientRow, group_by_envelope
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules import NO_ADDRESS, NO_SIGNATORY, MeetingState
 from secretariat.features.meetings.text import TO_MEETING, format_convocation_gaps, format_meeting_time
 from secretariat.features.meetings.text.letter_templates import CONVOCATION, get_convocation_template
 from secretariat.features.members.rules import Channel
@@ -112,6 +113,15 @@ class ConvocationLetters(Correspondence):
     @property
     def signers(self) -> Sequence[SignatoryRow]:
         return self.draft.signatories
+
+    @property
+    def is_informal(self) -> bool:
+        return self.draft.meeting.is_informal
+
+    def list_missing_sender_details(self) -> list[SenderDetail]:
+        # A signatory chosen in the composer does not lift the meeting's need for a usual one.
+        signers = () if (NO_SIGNATORY, {}) in self.draft.meeting.gaps else self.signers
+        return find_missing_sender_details(self.draft.association, signers)
 
     def with_signers(self, signers: tuple[SignatoryRow, ...]) -> Self:
         return replace(self, draft=replace(self.draft, signatories=signers))
@@ -330,11 +340,9 @@ def build_convocation_letters(
 def _find_remedy(draft: ConvocationDraft) -> ObstacleSource:
     if not draft.meeting.gaps:
         return ObstacleSource.TEXT
-    if draft.meeting.is_informal:
-        return ObstacleSource.SUBJECT
-    if not draft.association.city.strip():
-        return ObstacleSource.IDENTITY
-    return ObstacleSource.SUBJECT if draft.signatories else ObstacleSource.SIGNATORIES
+    if any(message in (NO_ADDRESS, NO_SIGNATORY) for message, _values in draft.meeting.gaps):
+        return ObstacleSource.SENDER
+    return ObstacleSource.SUBJECT
 
 
 def _addressee_sort_key(addressee: Addressee) -> tuple[str, str]:

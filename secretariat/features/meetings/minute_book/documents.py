@@ -83,6 +83,10 @@ class MinutesLetters(LetterCorrespondence):
     marks: tuple[str, ...]
     documents: Mapping[str, MailAttachment]
 
+    @property
+    def is_informal(self) -> bool:
+        return True
+
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         return build_meeting_values(self.detail)
 

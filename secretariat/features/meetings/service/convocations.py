@@ -18,7 +18,6 @@ from secretariat.db.attachments import load_attachment_content
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association import queries as association_queries
-from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage, load_previous_messages
@@ -26,7 +25,6 @@ from secretariat.features.mail.rows import MailAttachment, build_addressee, find
 from secretariat.features.mail.rules import MessageState, StaleReason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, build_card_enclosure
 from secretariat.features.meetings import queries
-from secretariat.features.meetings.commands import CompleteSender
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
 from secretariat.features.meetings.queries.convocation_recipients import (
@@ -51,7 +49,6 @@ from secretariat.features.meetings.service.base_and_state_checks import Meetings
 from secretariat.features.meetings.text import format_convocation_gaps
 from secretariat.features.meetings.text.letter_templates import CANCELLATION, PROXY, get_convocation_template
 from secretariat.features.members.rows import MemberAddressee
-from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 
 if TYPE_CHECKING:
     from secretariat.features.meetings.documents.convocation_letters import CancellationLetters, ConvocationLetters
@@ -75,18 +72,6 @@ class ConvocationChangedError(StaleRecordError):
 
 class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
     """Prepare the convocations of a meeting."""
-
-    def complete_sender(self, command: CompleteSender) -> None:
-        """Save the association's address and a signatory, who is added unless one already has this name."""
-        with self._store.write(N_("Association settings changed")) as unit:
-            association = association_queries.load_association(unit.session)
-            for name in LOCATION_FACTS:
-                setattr(association, name, getattr(command, name) or getattr(association, name))
-            if command.signatory:
-                query = select(AssociationSignatory).where(AssociationSignatory.name == command.signatory)
-                signatory = unit.session.scalar(query) or AssociationSignatory(name=command.signatory)
-                signatory.title, signatory.is_default = command.title, True
-                unit.add(signatory)
 
     def recipient_count(self, meeting_id: int) -> int:
         """Return the number of members who have not yet been sent a convocation for a meeting."""

@@ -401,11 +401,9 @@ class MeetingActions(QObject):
 
     @needs(Permission.SECRETARIAT)
     def compose_convocations(self) -> None:
-        """Open the composer for the convocations of the meeting shown, after asking for a missing sender."""
-        from secretariat.features.meetings.ui.sender_dialog import ask_missing_sender
-
+        """Open the composer for the convocations of the meeting shown."""
         if (detail := self._detail) is not None:
-            ask_missing_sender(self._page, detail, partial(self._context.go_to, SendConvocationRoute(detail.id)))
+            self._context.go_to(SendConvocationRoute(detail.id))
 
     @needs(Permission.SECRETARIAT)
     def call_second_meeting(self) -> None:

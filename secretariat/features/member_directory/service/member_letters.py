@@ -17,7 +17,7 @@ from secretariat.features.association.queries import load_customised_template_na
 from secretariat.features.association.rows import SignatoryRow, Stationery
 from secretariat.features.committees.queries import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.correspondence import LetterCorrespondence, build_signatory
 from secretariat.features.mail.rows import (
     Addressee,
     Enclosure,
@@ -55,10 +55,6 @@ _USUAL_SIGNERS, _NO_SIGNER = "*", "-"
 _ROLES = (ContactRoleKind.COMMUNICATION, *LETTER_RECIPIENT_ROLES)
 
 
-def _build_signatory(name: str, title: str = "", *, is_default: bool = True) -> SignatoryRow:
-    return SignatoryRow(id=0, version=0, name=name, title=title, position=0, is_default=is_default, signature=None)
-
-
 def _load_officers(session: Session, stationery: Stationery) -> tuple[SignatoryRow, ...]:
     """Load the signatories, and the president in office if not among them."""
     officers = {name_key(signatory.name): signatory for signatory in stationery.signatories}
@@ -66,7 +62,7 @@ def _load_officers(session: Session, stationery: Stationery) -> tuple[SignatoryR
         is_governing = mandate.body_kind in (CommitteeKind.BOARD, CommitteeKind.BUREAU)
         if mandate.is_sitting and is_governing and mandate.function is MandateFunction.PRESIDENT:
             officers.setdefault(
-                name_key(mandate.person), _build_signatory(mandate.person, mandate.title, is_default=False)
+                name_key(mandate.person), build_signatory(mandate.person, mandate.title, is_default=False)
             )
     return tuple(officers.values())
 
@@ -128,7 +124,7 @@ class MemberLetters(LetterCorrespondence):
             return self.with_signers(self.officers)
         signers = [replace(officer, is_default=True) for officer in self.officers if officer.name == name]
         if not signers and name != _NO_SIGNER and self.stationery.actor:
-            signers = [_build_signatory(self.stationery.actor)]
+            signers = [build_signatory(self.stationery.actor)]
         return self.with_signers(tuple(signers))
 
     def with_body(self, body: str) -> Self:

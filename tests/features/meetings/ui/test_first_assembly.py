@@ -9,8 +9,9 @@ from PySide6.QtWidgets import QLabel
 from secretariat import bootstrap
 from secretariat.core.routes import CommitteesRoute
 from secretariat.core.workstation_settings import Settings
+from secretariat.features.association.commands import CompleteSender
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.commands import CompleteSender, SaveMeeting
+from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.ui.dialogs.form import FormDialog
@@ -74,7 +75,7 @@ def test_notice_without_a_rule_is_never_shown_as_met(club: MainWindow, days: int
             kind=MeetingKind.ORDINARY, held_on=app.today, starts=time(20), room="Mairie", with_typical_agenda=True
         )
     )
-    app.meetings.complete_sender(CompleteSender(city="Riom", signatory="Françoise Allain", title="Présidente"))
+    app.association.complete_sender(CompleteSender(city="Riom", signatory="Françoise Allain", title="Présidente"))
     app.meetings.convene(meeting_id, on=app.today - timedelta(days=days))
     for step in (MeetingStep.PREPARE, MeetingStep.SITTING):
         club.go_to(MeetingRoute(meeting_id, step))

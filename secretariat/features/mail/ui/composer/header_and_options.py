@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.mail.rows import Addressee, Enclosure
+from secretariat.features.mail.sender_details import format_missing_sender_details
 from secretariat.features.mail.ui.composer.recipients_panel import format_channels
 from secretariat.features.mail.ui.shared.composer_page import MailValidationResult
 from secretariat.features.mail.ui.shared.recipients import DeliveryChannels
@@ -256,6 +257,10 @@ class ComposerOptionsPanel(QFrame):
             self.fields_check.set_status("wait", _("Checking the texts"), "")
         elif checked.fault:
             self.fields_check.set_status("warn", _("The text is not complete"), checked.fault)
+        elif missing := checked.text.list_missing_sender_details():
+            self.fields_check.set_status("warn", _("Settings to complete"), format_missing_sender_details(missing))
+        elif checked.text.obstacle:
+            self.fields_check.set_status("warn", _("The text is not complete"), checked.text.obstacle)
         else:
             text = ngettext("{count} text checked.", "{count} texts checked.", count)
             self.fields_check.set_status("ok", _("No empty field"), text)

@@ -269,6 +269,8 @@ class MailComposerPage(BaseComposerPage):
         has_typed_text = can_add_recipients(self.route) and drafts.get(build_typed_text_key(self.draft_name()))
         if before is None and (has_typed_text or self.is_template_mode):
             self.editing.open()
+        elif before is None and text.remedy is ObstacleSource.SENDER:
+            self.ask_sender_details()  # other letters ask when they are sent, but these cannot be
 
     @property
     def is_template_mode(self) -> bool:

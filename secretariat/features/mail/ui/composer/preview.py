@@ -29,7 +29,6 @@ from PySide6.QtWidgets import QFrame, QPushButton, QSizePolicy, QTextBrowser, QW
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.routes import PreviousPageRoute
-from secretariat.features.association.routes import IdentitySettingsRoute, SignatoriesRoute
 from secretariat.features.mail.correspondence import Correspondence, ObstacleSource
 from secretariat.features.mail.family_letters import address_together
 from secretariat.features.mail.rows import Addressee, Enclosure
@@ -87,11 +86,10 @@ PREVIEW_HEADER_HEIGHT = 49  # pixels
 _MAX_SEGMENTS = 3
 _NAVIGATION_WIDTH = 330  # pixels of the header used by the arrows, name and position
 _EMPTY, _MAIL, _PAGES = range(3)
-_REMEDIES = {
-    ObstacleSource.TEXT: (N_("Edit the text"), None),
-    ObstacleSource.SUBJECT: (N_("Go back and complete it"), PreviousPageRoute()),
-    ObstacleSource.IDENTITY: (N_("Give the address"), IdentitySettingsRoute()),
-    ObstacleSource.SIGNATORIES: (N_("Add a signatory"), SignatoriesRoute()),
+_REMEDY_LABELS = {
+    ObstacleSource.TEXT: N_("Edit the text"),
+    ObstacleSource.SUBJECT: N_("Go back and complete it"),
+    ObstacleSource.SENDER: N_("Complete"),
 }
 
 
@@ -548,6 +546,7 @@ class MailPreviewPane(QFrame):
     """
 
     stepped = Signal(int)
+    sender_details_requested = Signal()
     edit_requested = Signal()
 
     def __init__(self, context: UiContext) -> None:
@@ -640,16 +639,18 @@ class MailPreviewPane(QFrame):
             self._resize_timer.start()
 
     def show_obstacle(self, text: str, remedy: ObstacleSource = ObstacleSource.TEXT) -> None:
-        """Show above the preview why sending is blocked, with a button to fix it."""
+        """Show above the preview what blocks sending or is missing, with a button to fix it."""
         self._obstacle, self._remedy = text, remedy
-        self.change.setText(_(_REMEDIES[remedy][0]))
+        self.change.setText(_(_REMEDY_LABELS[remedy]))
         self.fault.set_result("warn", text)
 
     def _on_fix_clicked(self) -> None:
-        if (route := _REMEDIES[self._remedy][1]) is None:
+        if self._remedy is ObstacleSource.TEXT:
             self.edit_requested.emit()
+        elif self._remedy is ObstacleSource.SENDER:
+            self.sender_details_requested.emit()
         else:
-            self._context.go_to(route)
+            self._context.go_to(PreviousPageRoute())
 
     def set_compact(self, is_compact: bool) -> None:
         """Use smaller margins when space is limited."""

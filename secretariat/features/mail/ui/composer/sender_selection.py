@@ -36,12 +36,12 @@ class SenderSettings:
 
     def __init__(self, context: UiContext) -> None:
         self._settings, self._storage = context.settings, context.opened.mail_accounts
-        self._association: AssociationDetail | None = None
+        self.association: AssociationDetail | None = None
         self._without_password: tuple[MailAccount, ...] = ()
 
     def set_association(self, association: AssociationDetail, without_password: tuple[MailAccount, ...]) -> None:
         """Set the association used as the fallback sender, and the accounts that lack a password."""
-        self._association, self._without_password = association, without_password
+        self.association, self._without_password = association, without_password
 
     def find_account_needing_password(self) -> MailAccount | None:
         """Return the chosen account if its password must be entered before sending, else None."""
@@ -72,7 +72,7 @@ class SenderSettings:
         """Return the available senders as (key, label) pairs."""
         accounts = [(saved.address, saved.name or saved.address) for saved in self._storage.list_confirmed()]
         drafts = [(DRAFTS, _("Drafts to send myself"))] if self.is_ready else []
-        return [*accounts, *drafts] or [("", self._association.name if self._association else "")]
+        return [*accounts, *drafts] or [("", self.association.name if self.association else "")]
 
     def choose(self, key: str) -> None:
         """Save the sender to use from now on for this association."""
@@ -94,7 +94,7 @@ class SenderSettings:
         account = next((saved for saved in self._storage.list_confirmed() if saved.address == key), None)
         if account is not None:
             return SenderIdentity(key, account.name or account.address, account.address)
-        association = self._association
+        association = self.association
         return SenderIdentity("", association.name, association.email) if association else SenderIdentity("", "", "")
 
     def check_email_size(self, size: int) -> str:

@@ -22,11 +22,12 @@ from secretariat.core.locale_formatting import format_time
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.features.mail.accounts import MailAccount
-from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.correspondence import Correspondence, ObstacleSource
 from secretariat.features.mail.family_letters import group_addressees
 from secretariat.features.mail.mail_merge import queue_mailing, send_test_email
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.rules import SEND_DELAY_S
+from secretariat.features.mail.sender_details import SenderDetail, format_missing_sender_details
 from secretariat.features.mail.ui.account_dialog import open_account_dialog
 from secretariat.features.mail.ui.composer.preview import (
     MailPreviewPane,
@@ -34,6 +35,7 @@ from secretariat.features.mail.ui.composer.preview import (
     count_letter_pages,
     find_longer_letters,
 )
+from secretariat.features.mail.ui.composer.sender_dialog import ask_missing_sender
 from secretariat.features.mail.ui.composer.sender_selection import SenderSettings
 from secretariat.features.mail.ui.shared.delivery_status_text import (
     build_send_summary,
@@ -222,6 +224,7 @@ class BaseComposerPage(Page):
         )
         self.sending = ComposerSendActions(self)
         self.message.stepped.connect(self.step)
+        self.message.sender_details_requested.connect(self.ask_sender_details)
         self.message.versions.chosen.connect(self._show_version)
         self.page_counter.counted.connect(self._update_footer)
         self.foot.test_requested.connect(self.send_test)
@@ -292,6 +295,32 @@ class BaseComposerPage(Page):
         """Handle Ctrl+P by previewing a proof of the letters."""
         self.sending.preview_proof()
 
+    # The association's address, e-mail and signer
+
+    def list_sender_questions(self) -> list[SenderDetail]:
+        """List the details that these letters lack, apart from those that the user chose to leave out."""
+        text = self.correspondence
+        app = self.context.opened
+        if text is None or app.store.is_read_only:
+            return []
+        missing = text.list_missing_sender_details()
+        if not missing or text.remedy is ObstacleSource.SENDER:
+            return missing
+        if text.is_informal and not any(map(self.recipients.gets_letter, self.recipients.selected())):
+            return []
+        return [detail for detail in missing if detail not in app.mail_accounts.asked_sender_details]
+
+    def ask_sender_details(self, *, send_anyway: Callable[[], object] | None = None) -> None:
+        """Ask for the details that these letters lack, if any. Saving them reloads the letters."""
+        missing = self.list_sender_questions()
+
+        def on_answered() -> None:
+            self.context.opened.mail_accounts.mark_sender_details_asked(detail.value for detail in missing)
+            self._update_footer()
+
+        if missing:
+            ask_missing_sender(self, self.senders, missing, on_answered=on_answered, send_anyway=send_anyway)
+
     # Validation
 
     def start_validation(self) -> None:
@@ -343,9 +372,13 @@ class BaseComposerPage(Page):
         self.refresh_preview()
 
     def _update_footer(self) -> None:
+        if self.correspondence is None:  # the page count of the previous letters may arrive during a load
+            return
         emails, letters = self.count_messages()
-        if self.correspondence is not None and self.correspondence.obstacle and self.recipients.selected():
+        if self.correspondence.obstacle and self.recipients.selected():
             self.message.show_obstacle(self.correspondence.obstacle, self.correspondence.remedy)
+        elif (missing := self.list_sender_questions()) and not self._find_obstacle():
+            self.message.show_obstacle(format_missing_sender_details(missing), ObstacleSource.SENDER)
         else:
             self.message.show_obstacle(self._find_obstacle() if self.recipients.selected() else "")
         send_label = format_send_label(emails, letters, are_drafts=self.senders.prefers_drafts)
@@ -490,6 +523,9 @@ class ComposerSendActions(QObject):
                 name=missing.addressee.name,
             )
             self._context.notify(message, kind="refused")
+            return
+        if page.list_sender_questions():
+            page.ask_sender_details(send_anyway=self.send)
             return
         emails, letters = page.count_messages()
         if emails and not self._ensure_sender(self.send):

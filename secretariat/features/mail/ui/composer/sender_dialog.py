@@ -1,0 +1,64 @@
+"""Ask for the association's address, e-mail and signatory before the first letter that needs them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QLineEdit
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.features.association.commands import CompleteSender
+from secretariat.features.mail.sender_details import SenderDetail
+from secretariat.features.mail.ui.composer.sender_selection import SenderSettings
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+
+def ask_missing_sender(
+    page: Page,
+    senders: SenderSettings,
+    missing: Collection[SenderDetail],
+    *,
+    on_answered: Callable[[], object],
+    send_anyway: Callable[[], object] | None = None,
+) -> None:
+    """Open a form for the missing details. With ``send_anyway``, the user may decline, which is an answer too."""
+    association = senders.association
+    assert association is not None
+    form = FormWidget()
+    values: dict[str, str] = {}
+    if SenderDetail.ADDRESS in missing:
+        form.add("street", _("Address of the association"), QLineEdit())
+        form.add("postcode", _("Postcode"), QLineEdit(), 4)
+        form.add("city", _("Town"), QLineEdit(), 8, required=True)
+        values |= {"street": association.street, "postcode": association.postcode, "city": association.city}
+    if SenderDetail.EMAIL in missing:
+        form.add("email", _("E-mail of the association"), QLineEdit())
+        values["email"] = senders.sender().address
+    if SenderDetail.SIGNER in missing:
+        form.add("signatory", _("Signed by (first name and surname)"), QLineEdit(), 8, required=True)
+        form.add("title", pgettext("mandate", "Function"), QLineEdit(), 4, required=True)
+        values |= {"signatory": "", "title": ""}
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("Complete your letters"),
+        subtitle=_("These details will appear on your letters. You will not be asked again."),
+        verb=_("Save and review"),
+        make=lambda typed: CompleteSender(territory=association.territory, **typed),
+        send=page.context.opened.association.complete_sender,
+        then=on_answered,
+        size=QSize(640, 500),
+        draft_name="letters:sender",
+    )
+    if send_anyway is not None:
+
+        def decline() -> None:
+            dialog.finish()
+            send_anyway()
+
+        dialog.footer.insertWidget(0, button(_("Send without completing"), "quiet", on=decline))
+    dialog.begin(values)
