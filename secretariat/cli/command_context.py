@@ -68,6 +68,7 @@ class CommandContext:
                     raise
                 save_password(self.target, getpass.getpass(_("Password of the database server: ")))
                 self._opened.append(self.opener(self.target, self.settings))
+            self._follow_new_key()
             _warn_of_missing_actions(self._opened[0])
             self._opened[0].store.changes.subscribe(_print_notices)
             if self.user:
@@ -75,6 +76,29 @@ class CommandContext:
             for sentence in self._opened[0].take_upgrade_notice():
                 echo_error(sentence)  # standard output may be JSON
         return self._opened[0]
+
+    def _follow_new_key(self) -> None:
+        """Convert this computer's older copies at the first opening under a key that a colleague made."""
+        from secretariat.core.key_storage import claim_first_opening
+
+        store = self.app.store
+        if store.file is not None and store.key is not None and self.app.shared_folder is not None:
+            with suppress(InfrastructureError):  # a full disk must not prevent reading
+                if claim_first_opening(store.key.identifier):
+                    self.convert_copies(store.file)
+
+    def convert_copies(self, file: Path, *, keeps_backups: bool = False) -> None:
+        """Put drafts and older copies under the open file's key, and name on stderr the copies that are not."""
+        from secretariat.application.leftovers import convert_leftovers, forget_signers
+        from secretariat.db.file_encryption import list_outdated_copies, reencrypt_copies
+
+        convert_leftovers(file)
+        forget_signers(self.settings)
+        if not keeps_backups:
+            echo_error(_("Older backups converted: {count}", count=len(reencrypt_copies(file))))
+        for copy in list_outdated_copies(file):
+            echo_error(_("Backup not changed: {file}", file=copy))
+        echo_error(_("Copies that you made yourself elsewhere are not changed."))
 
     def check_administration(self, file: Path) -> None:
         """Raise ``RoleError`` unless the user may replace a whole file. One that cannot be opened tells no role."""

@@ -341,6 +341,7 @@ def repair_database(context: CommandContext, arguments: Any) -> None:
 def encrypt_database(context: CommandContext, arguments: Any) -> None:
     """Encrypt the file under a new key. The key is the last line of stdout, and is out before anything changes."""
     from secretariat.core.encryption import EncryptionKey
+    from secretariat.core.key_storage import claim_first_opening
 
     file, key = _close_for_key_change(context), EncryptionKey.generate()
     echo(
@@ -357,7 +358,9 @@ def encrypt_database(context: CommandContext, arguments: Any) -> None:
         echo_error(_("The file was not changed: the key above is not used."))
         raise
     echo_error(_("The file is encrypted with this key."))
-    _convert_copies(context, file, is_skipped=arguments.keep_backups)
+    claim_first_opening(key.identifier)  # otherwise reopening would convert the backups that are to be kept
+    context.app.backup_manager.create_backup()
+    context.convert_copies(file, keeps_backups=arguments.keep_backups)
 
 
 def decrypt_database(context: CommandContext, _arguments: Any) -> None:
@@ -365,7 +368,8 @@ def decrypt_database(context: CommandContext, _arguments: Any) -> None:
     file = _close_for_key_change(context)
     _change_key(context, file, None)
     echo(_("The file is not protected: anyone who has it can read it."))
-    _convert_copies(context, file, is_skipped=False)
+    context.app.backup_manager.create_backup()
+    context.convert_copies(file)
 
 
 def _close_for_key_change(context: CommandContext) -> Path:
@@ -386,18 +390,6 @@ def _change_key(context: CommandContext, file: Path, key: EncryptionKey | None) 
     store = context.app.store
     context.close()
     change_file_key(file, key, now=store.clock.now(), actor=store.actor, workstation=store.workstation)
-
-
-def _convert_copies(context: CommandContext, file: Path, *, is_skipped: bool) -> None:
-    """Put the older copies under the file's key unless skipped, and name on stderr those that are not."""
-    from secretariat.db.file_encryption import list_outdated_copies, reencrypt_copies
-
-    context.app.backup_manager.create_backup()
-    if not is_skipped:
-        echo_error(_("Older backups converted: {count}", count=len(reencrypt_copies(file))))
-    for copy in list_outdated_copies(file):
-        echo_error(_("Backup not changed: {file}", file=copy))
-    echo_error(_("Copies that you made yourself elsewhere are not changed."))
 
 
 def show_history(context: CommandContext, arguments: Any) -> None:

@@ -287,7 +287,7 @@ def find_intact_backup(file: Path) -> Backup | None:
                 raise
             continue
         except sqlite3.Error as error:
-            if translate_access_error(error, backup.path.name):
+            if translate_access_error(error, backup.path):
                 continue  # unavailable for now, which does not mean damaged
         _mark_damaged(backup.path)
     return None

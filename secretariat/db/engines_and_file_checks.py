@@ -171,7 +171,7 @@ def _check_no_triggers_or_views(file: Path) -> None:
             connection.execute("PRAGMA writable_schema=ON")  # reads the schema of a damaged file too
             is_unsafe = has_trigger_or_view(connection)
     except sqlite3.Error as error:
-        if obstacle := translate_access_error(error, file.name):
+        if obstacle := translate_access_error(error, file):
             raise obstacle from error
         return  # the caller reports the damage when it reads the file
     if is_unsafe:
@@ -225,7 +225,7 @@ def passes_integrity_check(file: Path) -> bool:
         with raw_connection(file) as connection:
             return bool(connection.execute("PRAGMA integrity_check(1)").fetchone()[0] == "ok")
     except sqlite3.DatabaseError as error:
-        if obstacle := translate_access_error(error, file.name):
+        if obstacle := translate_access_error(error, file):
             raise obstacle from error
         return False
 

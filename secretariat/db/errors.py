@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
+import shutil
 import sqlite3
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from enum import StrEnum
 from pathlib import Path
 
@@ -83,6 +84,7 @@ class UndoDependencyError(UndoConflictError):
 
 DAMAGED_FILE_MESSAGE = N_("“{name}” is damaged. Open it in Secrétariat to repair it, or run “secretariat repair FILE”.")
 _DAMAGE_MARKERS = ("malformed", "not a database", "corrupt", "could not decode", "ioerr_read", "ioerr_short_read")
+_MIN_FREE_BYTES = 32_768  # the index of the write-ahead log, without which nothing can be read
 _ACCESS_MESSAGES = (
     (("locked", "busy"), N_("“{name}” is being written by another window. Wait a moment, then try again.")),
     (
@@ -170,9 +172,15 @@ def is_corruption_error(error: sqlite3.Error) -> bool:
     return any(mark in _format_error(error) for mark in _DAMAGE_MARKERS)
 
 
-def translate_access_error(error: sqlite3.Error, name: str) -> InfrastructureError | None:
+def translate_access_error(error: sqlite3.Error, file: Path) -> InfrastructureError | None:
     """Return a readable error for a locked, full, read-only or unreachable database, else None."""
-    return None if is_corruption_error(error) else _match_error(_format_error(error), _ACCESS_MESSAGES, name)
+    if is_corruption_error(error):
+        return None
+    text = _format_error(error)
+    with suppress(OSError):  # SQLCipher's driver does not say which input or output failed
+        if text.endswith("sqlite_ioerr") and shutil.disk_usage(file.absolute().parent).free < _MIN_FREE_BYTES:
+            text = "disk is full"
+    return _match_error(text, _ACCESS_MESSAGES, file.name)
 
 
 def _format_error(error: sqlite3.Error) -> str:
@@ -189,7 +197,7 @@ def _match_error(
     return None
 
 
-def translate_database_error(error: DBAPIError, name: str) -> SecretariatError | None:
+def translate_database_error(error: DBAPIError, target: str) -> SecretariatError | None:
     """Return a readable error for a failure of the disk, network or server, or None for a program bug."""
     state = getattr(error.orig, "sqlstate", None) or ""
     if state == "42501" and (error.statement is None or _PLAIN_SELECT.match(error.statement)):
@@ -201,10 +209,11 @@ def translate_database_error(error: DBAPIError, name: str) -> SecretariatError |
     if isinstance(error, ProgrammingError) and not error.connection_invalidated:
         return None  # a missing table or column is a bug, not a server failure
     if isinstance(error.orig, sqlite3.Error):
+        file = Path(target)
         return (
-            ReopenRequiredError(DAMAGED_FILE_MESSAGE, name=name)
+            ReopenRequiredError(DAMAGED_FILE_MESSAGE, name=file.name)
             if is_corruption_error(error.orig)
-            else translate_access_error(error.orig, name)
+            else translate_access_error(error.orig, file)
         )
     if error.connection_invalidated or isinstance(error, OperationalError):
         return InfrastructureError(_SERVER_LOST_MESSAGE)
@@ -219,7 +228,7 @@ def translating_database_errors(target: str) -> Iterator[None]:
     except StaleDataError as error:
         raise StaleRecordError() from error
     except DBAPIError as error:
-        fault = translate_database_error(error, Path(target.partition("?")[0]).name)
+        fault = translate_database_error(error, target)
         if fault is None:
             raise
         raise fault from error

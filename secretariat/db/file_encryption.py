@@ -21,6 +21,7 @@ from secretariat.core.errors import InfrastructureError, SecretariatError
 from secretariat.core.i18n import N_, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.tempfiles import register_temp_path
+from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import cache_folder
 from secretariat.db.backup import BEFORE_REPAIR, BEFORE_RESTORING, list_backups
 from secretariat.db.backup_mirror import list_mirrored_backups
@@ -30,7 +31,7 @@ from secretariat.db.engines_and_file_checks import check_database_file, check_fi
 from secretariat.db.errors import translating_database_errors
 from secretariat.db.file_lineage_check import are_different_associations, read_last_entry_key
 from secretariat.db.journal_actions import KEY_CHANGED_MESSAGE, PROTECTED_MESSAGE, UNPROTECTED_MESSAGE
-from secretariat.db.kept_versions import list_version_files
+from secretariat.db.kept_versions import list_conflicted_copies, list_version_files
 from secretariat.db.key_history import FORMER_KEY, read_expected_identifier, remember_file_key, weakens_protection
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.seen_actions import rewrite_action_details
@@ -139,9 +140,12 @@ def reencrypt_copies(file: Path) -> list[Path]:
 
 
 def _iter_set_aside_files(file: Path) -> Iterator[Path]:
-    """Yield the files that an upgrade, a restore or a repair left beside a file."""
+    """Yield the files that an upgrade, a restore, a repair or a synchronisation program left beside a file."""
     name = re.compile(re.escape(file.stem) + _SET_ASIDE_ENDING + re.escape(file.suffix))
-    for path in sorted(path for path in file.parent.glob("*") if name.fullmatch(path.name)):
+    paths = sorted(path for path in file.parent.glob("*") if name.fullmatch(path.name))
+    if detect_location_risk(file.resolve()):
+        paths += list_conflicted_copies(file)
+    for path in paths:
         with contextlib.suppress(sqlite3.Error, KeyRequiredError):
             if are_different_associations(file, path):
                 continue

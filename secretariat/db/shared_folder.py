@@ -631,13 +631,15 @@ class SharedFolder:
     def _ask_about_exposed_copy(self, copy: Path, relation: _Relation) -> None:
         """Set aside or take a copy that is plain or under a former key. The key stays unless the user removes it."""
         key = read_file_key(self.local_file)
+        only_here, only_there = self._list_differences(copy)
         if not _accepts_exposed_copy():
             keep_version(copy, self.local_file)
+            # She must not be told to enter forged actions. A real author gets the list on her own computer.
+            acknowledge_entries(find_versions_folder(copy), [action.key for action in only_there])
             # Without a new entry, the copy's author would take this version for a stale one and publish hers again.
             self._rewrite_under_key(self.local_file, key)
             self._has_refused_copy = True
             return
-        only_here, only_there = self._list_differences(copy)
         was_decrypted = read_file_key(copy) is None and any(action.message in KEY_MESSAGES for action in only_there)
         if was_decrypted and _agrees_to_remove_protection():
             self._is_copy_exposed = False

@@ -526,9 +526,7 @@ def _detect_alteration(file: Path) -> bool:
     try:
         condition = verify_checksum(file)
     except sqlite3.Error as error:
-        raise translate_access_error(error, file.name) or DamagedFileError(
-            DAMAGED_FILE_MESSAGE, name=file.name
-        ) from error
+        raise translate_access_error(error, file) or DamagedFileError(DAMAGED_FILE_MESSAGE, name=file.name) from error
     if condition is ChecksumStatus.UNCHANGED:
         return False
     if file.stat().st_size < _CHECK_WHOLE_FILE_BELOW and not passes_integrity_check(file):

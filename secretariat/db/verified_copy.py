@@ -227,6 +227,6 @@ def translate_copy_error(error: sqlite3.Error, source: Path, target: Path) -> In
     if is_corruption_error(error):
         return DamagedSourceError(_ALTERED, name=source.name)
     at_fault = source if name.startswith(("SQLITE_BUSY", "SQLITE_LOCKED")) else target
-    return translate_access_error(error, at_fault.name) or InfrastructureError(
+    return translate_access_error(error, at_fault) or InfrastructureError(
         _NOT_WRITTEN, name=target.name, reason=str(error)
     )

@@ -2,26 +2,12 @@
 
 from __future__ import annotations
 
-import hashlib
-import json
 from collections.abc import Callable
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from secretariat.core.atomic_write import replace_file
-from secretariat.core.encryption import EncryptionKey, KeyRequiredError, decrypt_bytes, encrypt_bytes
-from secretariat.core.errors import InfrastructureError
-from secretariat.core.file_names import ensure_folder
-from secretariat.core.user_dirs import drafts_folder
-
-Draft = dict[str, Any]
-
-
-def move_drafts(old_target: str, new_target: str) -> None:
-    """Make the drafts, if there are any, follow an association to another file or to a server."""
-    with suppress(OSError):
-        drafts_file(old_target).replace(drafts_file(new_target))
+from secretariat.core.draft_storage import Draft, read_drafts, write_drafts
+from secretariat.core.encryption import EncryptionKey
 
 
 class FormDrafts:
@@ -39,8 +25,8 @@ class FormDrafts:
         Each association has its own file, so that drafts are neither lost nor mixed. It is rewritten at once, as
         the association's key may have changed.
         """
-        self._drafts = _read(file)
-        self._persist = lambda drafts: _write(file, drafts, key)
+        self._drafts = read_drafts(file)
+        self._persist = lambda drafts: write_drafts(file, drafts, key)
         if self._drafts:
             self._persist_all()
 
@@ -71,30 +57,3 @@ class FormDrafts:
 def is_new_record_draft(name: str) -> bool:
     """Return whether a draft name refers to a record not created yet: « member:new », « item:new:12 »."""
     return "new" in name.split(":")
-
-
-def drafts_file(target: str) -> Path:
-    """Return the path of this workstation's drafts file for a database."""
-    return drafts_folder() / f"{hashlib.sha256(target.encode()).hexdigest()[:16]}.json"
-
-
-def _read(file: Path) -> dict[str, Draft]:
-    try:
-        data = json.loads(decrypt_bytes(file.read_bytes()))
-    except (OSError, ValueError, KeyRequiredError):
-        return {}
-    drafts = data.items() if isinstance(data, dict) else ()
-    return {str(name): draft for name, draft in drafts if isinstance(draft, dict)}
-
-
-def _write(file: Path, drafts: dict[str, Draft], key: EncryptionKey | None) -> None:
-    # Ignore failures: the input is still on the screen.
-    with suppress(OSError, InfrastructureError):
-        if not drafts:
-            file.unlink(missing_ok=True)
-            return
-        ensure_folder(file.parent)
-        partial = file.with_suffix(".new")
-        partial.touch(mode=0o600)
-        partial.write_bytes(encrypt_bytes(json.dumps(drafts, ensure_ascii=False).encode(), key))
-        replace_file(partial, file)

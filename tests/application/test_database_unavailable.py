@@ -140,8 +140,7 @@ def test_a_share_that_does_not_answer_is_no_surprise(
 
 def test_what_sqlite_calls_malformed_is_damage() -> None:
     assert (
-        errors.translate_access_error(sqlite3.DatabaseError("database disk image is malformed"), "amis.secretariat")
-        is None
+        errors.translate_access_error(sqlite3.DatabaseError("database disk image is malformed"), Path("amis")) is None
     )
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import shutil
 import signal
+import sqlite3
 import subprocess
 import sys
 from datetime import UTC, datetime
@@ -16,13 +17,16 @@ import pytest
 
 from secretariat.core import encryption
 from secretariat.core.atomic_write import write_atomically
+from secretariat.core.draft_storage import drafts_file, read_drafts, write_drafts
 from secretariat.core.encryption import KEY_VARIABLE, EncryptionKey, KeyRequiredError, encrypt_bytes, register_key
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.lock_preserving_file_reads import is_database, read_user_file
+from secretariat.core.user_dirs import logs_folder
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import find_intact_backup, list_backups, make_backup
 from secretariat.db.backup_mirror import list_mirrored_backups, set_backup_mirror, sync_backup_mirror
 from secretariat.db.backup_restore import restore_backup
-from secretariat.db.errors import DamagedFileError
+from secretariat.db.errors import DamagedFileError, translate_access_error
 from secretariat.db.file_encryption import change_file_key, list_outdated_copies, reencrypt_copies
 from secretariat.db.kept_versions import keep_version
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
@@ -32,6 +36,7 @@ from secretariat.db.store import Store
 from secretariat.db.verified_copy import DamagedSourceError, copy_database
 from secretariat.features.members.models import Category
 from tests.helpers.encrypted_files import PAGE_SIZE, encrypt_file, read_clear_pages
+from tests.helpers.shared_association import create_club
 from tests.helpers.writer_process import PROCESSES
 
 pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
@@ -106,6 +111,30 @@ def test_after_encrypt_no_file_holds_a_name(file: Path, tmp_path: Path) -> None:
     assert find_intact_backup(file).path == backup.path
     assert read_file_key(backup.path) == key
     assert list(tmp_path.rglob("*partial*")) == []
+
+
+def test_the_encrypt_command_leaves_no_plain_draft_log_or_conflicted_copy(run: Any, tmp_path: Path) -> None:
+    (tmp_path / "Dropbox").mkdir()
+    file = create_club(tmp_path / "Dropbox" / "Club.secretariat", Settings())
+    shutil.copy(file, file.with_stem("Club (conflit)"))
+    drafts = {"member:new": {"name": "Durand"}}
+    write_drafts(drafts_file(str(file)), drafts, None)
+    logs_folder().mkdir(exist_ok=True)
+    (logs_folder() / "secretariat.log").write_text("Durand")
+    assert run("--db", file, "encrypt").code == 0
+    assert _find_readable(tmp_path, "Durand") == _find_readable(logs_folder().parent, "Durand") == []
+    assert read_drafts(drafts_file(str(file))) == drafts
+
+
+@pytest.mark.parametrize(("free", "expected"), [(0, "is full"), (1 << 30, "not responding")])
+def test_sqlciphers_vague_disk_error_is_explained_by_the_free_space(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, free: int, expected: str
+) -> None:
+    usage = shutil.disk_usage(tmp_path)._replace(free=free)
+    monkeypatch.setattr(shutil, "disk_usage", lambda _folder: usage)
+    error = sqlite3.OperationalError("disk I/O error")
+    error.sqlite_errorname = "SQLITE_IOERR"
+    assert expected in translate_access_error(error, tmp_path / "amis.secretariat").message
 
 
 def test_commands_encrypt_use_change_and_remove_the_key(

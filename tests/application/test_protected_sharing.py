@@ -12,6 +12,7 @@ import pytest
 
 from secretariat.core.encryption import forget_keys, register_key
 from secretariat.core.questions import ActionQuestion, answering
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup_restore import restore_backup
 from secretariat.db.file_encryption import change_file_key
 from secretariat.db.kept_versions import list_version_files
@@ -145,11 +146,12 @@ def test_a_plain_note_does_not_send_a_protected_association_to_a_server(marie: V
 
 
 def test_a_command_asks_before_it_uses_a_file_that_lost_its_protection(
-    run: Run, empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    file = Path(shutil.copy(empty_file, tmp_path / "seul.secretariat"))
+    plain = create_club(tmp_path / "Club.secretariat", Settings())
+    file = Path(shutil.copy(plain, tmp_path / "seul.secretariat"))
     key = encrypt_file(file)
-    shutil.copy(empty_file, file)
+    shutil.copy(plain, file)
     result = run("--db", file, "history")
     assert (result.code, "terminal" in result.err, read_file_key(file)) == (1, True, None)
     monkeypatch.setattr(sys.stdin, "isatty", lambda: True)

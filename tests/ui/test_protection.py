@@ -19,19 +19,23 @@ from sqlalchemy import select
 from secretariat.core import key_storage
 from secretariat.core.encryption import EncryptionKey, find_key, forget_keys
 from secretariat.core.i18n import N_
+from secretariat.core.questions import ActionQuestion
 from secretariat.core.user_dirs import keys_folder, logs_folder
 from secretariat.db.backup import list_backups, make_backup
 from secretariat.db.backup_mirror import set_backup_mirror, sync_backup_mirror
 from secretariat.db.errors import ReadOnlyError
+from secretariat.db.file_encryption import change_file_key
 from secretariat.features.association.models import Association
 from secretariat.features.members.models import Party
 from secretariat.ui.dialogs import file_chooser
+from secretariat.ui.open_external import write_temporary_copy
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.protection import NewKeyDialog, ProtectionDialog
 from secretariat.ui.shell.sharing import SharingDialog, share_through
 from secretariat.ui.shell.unlock import KeyStepsDialog, UnlockDialog
 from tests.helpers.cli.runner import Run
 from tests.helpers.protection import PASSWORD, find_readable_files, quick_passwords  # noqa: F401
+from tests.helpers.shared_association import create_club
 from tests.helpers.ui.members_sample import type_in
 from tests.helpers.ui.windows import settle
 
@@ -224,16 +228,18 @@ def test_a_wrong_password_or_key_changes_nothing_and_the_sheet_replaces_a_forgot
         close(opened, qtbot)
 
 
-def test_another_computer_asks_for_the_sheet_and_offers_once_to_protect_its_backups(
+def test_another_computer_asks_for_the_sheet_and_protects_its_backups_unasked(
     opened: MainWindow, unlocking: list[Script], qtbot: QtBot
 ) -> None:
     questions: list[str] = []
     opened.context.ask = lambda _parent, title, *_text, **_options: bool(questions.append(title))
-    make_backup(Path(opened.context.opened.store.target), now=opened.context.opened.clock.now(), member_count=40)
+    app = opened.context.opened
+    backup = make_backup(Path(app.store.target), now=app.clock.now(), member_count=40, is_manual=True).path
+    plain = backup.read_bytes()
     key = protect(opened, qtbot)
     file = close(opened, qtbot)
     shutil.rmtree(keys_folder())
-    questions.clear()
+    backup.write_bytes(plain)
 
     def use_sheet(dialog: UnlockDialog) -> None:
         fill(dialog, qtbot, key=key.text)
@@ -244,7 +250,7 @@ def test_another_computer_asks_for_the_sheet_and_offers_once_to_protect_its_back
         opened.open_target(str(file))
         settle(opened)
         close(opened, qtbot)
-    assert (unlocking, len(questions)) == ([], 1)
+    assert (unlocking, questions, backup.read_bytes()[:16]) == ([], [], key.identifier)
 
 
 def test_after_a_new_key_one_password_opens_the_file_and_restores_an_older_backup(
@@ -290,16 +296,13 @@ def test_a_colleague_types_each_new_sheet_once_and_then_one_password(
         )
 
     monkeypatch.setattr(SharingDialog, "exec", lambda _dialog: 1)
-    notices: list[str] = []
-    opened.context.notices.posted.connect(lambda notice: notices.append(notice.text))
     (home / "shared").mkdir()
     share_through(opened, home / "shared")
     settle(opened)
     (shared_file,) = (home / "shared").glob("*.secretariat")
     conflicted = Path(shutil.copy(shared_file, shared_file.with_stem(f"{shared_file.stem} (conflit)")))
     first = protect(opened, qtbot)
-    assert any(conflicted.name in notice for notice in notices)
-    conflicted.unlink()
+    assert not conflicted.exists()
     close(opened, qtbot)
     open_at("colleague", type_sheet(first, OTHER_PASSWORD))
     close(opened, qtbot)
@@ -312,6 +315,44 @@ def test_a_colleague_types_each_new_sheet_once_and_then_one_password(
     close(opened, qtbot)
     open_at("colleague", type_password(OTHER_PASSWORD))
     assert find_key(first.identifier) == first
+
+
+def test_a_plain_copy_in_the_folder_is_asked_about_and_nothing_stays_readable_after_closing(
+    window: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(SharingDialog, "exec", lambda _dialog: 1)
+    window.open_target(str(create_club(home / "Club.secretariat", window.settings)))
+    settle(window)
+    (home / "shared").mkdir()
+    share_through(window, home / "shared")
+    settle(window)
+    key = protect(window, qtbot)
+    questions: list[ActionQuestion] = []
+    window.context.choose = lambda _parent, question: bool(questions.append(question))
+    now = window.context.opened.clock.now()
+    change_file_key(home / "shared" / "Club.secretariat", None, now=now, actor="Ève", workstation="Ève")
+    window.opening.reopen()
+    settle(window)
+    assert (len(questions), window.context.opened.store.key) == (1, key)
+
+    write_temporary_copy("certificat.txt", b"Durand")
+    close(window, qtbot)
+    assert find_readable_files(home, ["Durand"]) == set()
+
+
+def test_a_trivial_password_gets_a_warning_but_is_accepted(window: MainWindow, qtbot: QtBot) -> None:
+    dialog = KeyStepsDialog(window, "Protéger")
+    dialog.begin_step()
+    dialog.add_new_password("Mot de passe")
+    dialog.show_step("Continuer", dialog.accept)
+    dialog.open()
+    field = dialog.form.fields["password"]
+    qtbot.waitUntil(field.control.hasFocus)
+    qtbot.keyClicks(field.control, "chorale1234")
+    dialog.form.focus("again")
+    qtbot.waitUntil(lambda: field.state == "warning")
+    fill(dialog, qtbot, again="chorale1234")
+    assert not dialog.isVisible()
 
 
 def test_a_locked_backup_asks_for_the_password_before_it_is_shown(

@@ -15,6 +15,7 @@ import pytest
 import secretariat.bootstrap
 import secretariat.core.atomic_write
 import secretariat.core.catalogues
+import secretariat.core.draft_storage
 import secretariat.core.error_trace
 import secretariat.core.i18n
 import secretariat.core.key_storage
@@ -76,7 +77,6 @@ import secretariat.selftest
 import secretariat.ui.design_tokens_and_stylesheet
 import secretariat.ui.dialogs.file_chooser
 import secretariat.ui.dialogs.problem_report_dialog
-import secretariat.ui.form_drafts
 import secretariat.ui.pdf_preview_and_printing
 import secretariat.ui.shell.about_dialog
 import secretariat.ui.shell.protection
@@ -147,7 +147,7 @@ OPENERS = {
     secretariat.db.checksum: "a new copy; the file itself only in another process",
     secretariat.features.grants.service: "a new file, made by replacing",
     secretariat.features.evoting.service: "a new file of voters, put in its place when it is whole",
-    secretariat.ui.form_drafts: "the drafts of the seat",
+    secretariat.core.draft_storage: "the drafts of the seat",
     secretariat.ui.shell.about_dialog: "the licences",
     secretariat.core.error_trace: "the logs of this computer",
     secretariat.core.atomic_write: "a temporary file that it has just created",

@@ -200,7 +200,7 @@ class AssociationOpener(QObject):
 
         def work(_progress: Progress) -> T | SecretariatError | None:
             with suppress(InfrastructureError):  # a backup that failed is due again at the next closing
-                app.close()
+                _close_and_tidy(app)
             try:
                 return between(Path(target)) if between else None
             except SecretariatError as error:
@@ -332,7 +332,7 @@ class AssociationOpener(QObject):
             try:
                 fill(app, progress)
             except BaseException:
-                app.close()
+                _close_and_tidy(app)
                 file.unlink(missing_ok=True)
                 raise
             return load_association_summary(app)
@@ -393,7 +393,7 @@ class AssociationOpener(QObject):
                     app.close_without_backup()
                 finally:  # if the backup is damaged, the file is backed up now and reopened
                     with suppress(InfrastructureError):  # a damaged file gets no backup, but is kept
-                        app.close()
+                        _close_and_tidy(app)
                 return restore_backup(extracted, file, now=window.context.to_local_time(app.clock.now())) or file
             except SecretariatError as error:
                 return error
@@ -451,7 +451,7 @@ class AssociationOpener(QObject):
 
         def work(_progress: Progress) -> InfrastructureError | None:
             try:
-                app.close()
+                _close_and_tidy(app)
             except InfrastructureError as fault:
                 return fault
             return None
@@ -533,10 +533,17 @@ class AssociationOpener(QObject):
         self._window.context.notify(str(error), kind="warning")
 
 
+def _close_and_tidy(app: Application) -> None:
+    from secretariat.application.leftovers import remove_opened_documents
+
+    remove_opened_documents()
+    app.close()
+
+
 def _close_previous(app: Application) -> None:
     """Close the association that a newly opened one replaces."""
     with suppress(ReopenRequiredError):  # the file is gone: already reported, and nothing to back up
-        app.close()
+        _close_and_tidy(app)
 
 
 def _demonstration_file(profile: str) -> Path:

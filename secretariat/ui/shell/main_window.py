@@ -172,7 +172,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
     def show_opened(self, opened: OpenedAssociation) -> None:
         """Switch the window to a newly opened association and show its dashboard."""
-        from secretariat.ui.form_drafts import drafts_file
+        from secretariat.core.draft_storage import drafts_file
         from secretariat.ui.shell.tabs import preload_pages
 
         app = opened.app

@@ -10,18 +10,17 @@ from typing import Any
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLineEdit
 
+from secretariat.application.leftovers import convert_leftovers, forget_signers
 from secretariat.core import key_storage
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.encryption import EncryptionKey, KeyRequiredError, normalize_key_text
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.logging_setup import clear_logs
+from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.tempfiles import ensure_private_temp_folder
 from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import documents_folder
-from secretariat.db.backup import list_backups
 from secretariat.db.file_encryption import change_file_key, list_outdated_copies, reencrypt_copies
 from secretariat.db.file_lineage_check import read_association_identity
 from secretariat.db.kept_versions import list_conflicted_copies
@@ -29,7 +28,6 @@ from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.shared_folder import get_notes_folder
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs import file_chooser
-from secretariat.ui.form_drafts import FormDrafts, drafts_file
 from secretariat.ui.shell.unlock import NOT_THE_PASSWORD, KeyStepsDialog
 from secretariat.ui.widgets.basic_controls import button, divider_line, label
 
@@ -218,7 +216,7 @@ class ProtectionDialog(KeyStepsDialog):
             self.new_key_button.setEnabled(False)
             self.remove_button.setEnabled(False)
             self.form.add_widget(label(refusal, "muted", wrap=True))
-        self.copies_button = button(_("Protect the older backups…"), "link", on=self._protect_copies)
+        self.copies_button = button(_("Protect the older backups"), "link", on=self._protect_copies)
         self.add_buttons(self.copies_button)
         self.cancel_button.hide()
         self.show_step(_("Close"), self.accept)
@@ -261,21 +259,15 @@ class ProtectionDialog(KeyStepsDialog):
             "Anyone who has the file or a new backup will be able to read it. Keep the recovery sheet: the older"
             " backups stay protected."
         )
+        if self.context.opened.shared_folder is not None:
+            text += " " + _("Tell your colleagues: each of them will be asked to accept this.")
         if self.context.ask(self, _("Remove the protection?"), text, verb=_("Remove the protection")):
             self.accept()
             _change_key(self._window, None, _("The association is no longer protected."))
 
     def _protect_copies(self) -> None:
         self.accept()
-        window, app = self._window, self.context.opened
-
-        def on_listed(copies: list[Path]) -> None:
-            if copies:
-                _offer_to_encrypt_copies(window, app, copies)
-            else:
-                window.context.notify(_("All the backups found are protected by the current key."))
-
-        act(window.context, lambda _progress: _list_readable_copies(app), on_done=on_listed, owner=window)
+        _encrypt_copies(self._window, reports_success=True)
 
 
 def _change_key(window: Any, key: EncryptionKey | None, message: str) -> None:
@@ -294,34 +286,31 @@ def _change_key(window: Any, key: EncryptionKey | None, message: str) -> None:
 
 
 def follow_opened_key(window: Any) -> None:
-    """Tidy this computer after a protected file was opened; the first time for its key, offer to encrypt old copies.
+    """Tidy this computer after a protected file was opened; the first time for its key, encrypt old copies.
 
     The file may have been given its key here, or on a colleague's computer.
     """
     app = window.context.opened
     file, key = app.store.file, app.store.key
-    if window.settings.ui.pop("signers", None):  # the only names of members in the settings
-        window.settings.save()
+    forget_signers(window.settings)
 
-    def work(_progress: Progress) -> list[Path]:
+    def work(_progress: Progress) -> bool:
         key_storage.retire_older_keys(key, read_association_identity(file))
         if not key_storage.claim_first_opening(key.identifier):
-            return []
-        clear_logs()
+            return False
+        convert_leftovers(file)
         shutil.rmtree(ensure_private_temp_folder("looks"), ignore_errors=True)
-        for former_path in {backup.original for backup in list_backups(file)} - {"", app.store.target}:
-            FormDrafts().use_file(drafts_file(former_path), key)
-        return _list_readable_copies(app)
+        return True
 
-    def on_listed(copies: list[Path]) -> None:
-        if copies and window.context.app is app:
-            _offer_to_encrypt_copies(window, app, copies)
+    def on_done(is_first_opening: bool) -> None:
+        if is_first_opening and window.context.app is app:
+            _encrypt_copies(window, reports_success=False)
 
-    act(window.context, work, on_done=on_listed, owner=window).hide_progress()
+    act(window.context, work, on_done=on_done, owner=window).hide_progress()
 
 
 def _list_readable_copies(app: Any) -> list[Path]:
-    """List the copies that are not under the file's key, including conflicted copies, which only the user deletes."""
+    """List the copies that are not under the file's key, including conflicted copies that could not be removed."""
     copies = list_outdated_copies(app.store.file)
     if app.shared_folder is not None:
         for copy in list_conflicted_copies(app.shared_folder.shared_file):
@@ -332,17 +321,10 @@ def _list_readable_copies(app: Any) -> list[Path]:
     return copies
 
 
-def _offer_to_encrypt_copies(window: Any, app: Any, copies: list[Path]) -> None:
+def _encrypt_copies(window: Any, *, reports_success: bool) -> None:
+    """Put the older copies under the file's key, and name one that stays readable."""
     context = window.context
-    text = ngettext(
-        "{count} older backup can be read without the current key. It will be replaced by a protected copy.",
-        "{count} older backups can be read without the current key. They will be replaced by protected copies.",
-        len(copies),
-    )
-    advice = _("Copies that you made yourself elsewhere stay as they are: delete them.")
-    title = _("Protect the older backups too?")
-    if not context.ask(window, title, f"{text}\n\n{advice}", verb=_("Protect"), safe=_("Later"), is_final=False):
-        return
+    app = context.opened
 
     def work(_progress: Progress) -> list[Path]:
         reencrypt_copies(app.store.file)
@@ -354,7 +336,7 @@ def _offer_to_encrypt_copies(window: Any, app: Any, copies: list[Path]) -> None:
                 "“{name}” could not be protected. Delete this copy if you do not need it.", name=remaining[0].name
             )
             context.notify(message, kind="warning", written=remaining[0])
-        else:
+        elif reports_success:
             context.notify(_("All the backups found are protected by the current key."))
 
     act(context, work, on_done=on_done, title=_("Protecting the backups"), owner=window)

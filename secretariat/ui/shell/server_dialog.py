@@ -13,6 +13,7 @@ from PySide6.QtCore import QObject, QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit
 
 from secretariat.core.credentials import save_password
+from secretariat.core.draft_storage import move_drafts
 from secretariat.core.errors import InfrastructureError, SecretariatError
 from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import _
@@ -20,7 +21,6 @@ from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.server_address import DEFAULT_PORT, OPTIONAL_TLS_MODES, ServerAddress, format_recent_target
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.form_drafts import move_drafts
 from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, wrap_layout
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow

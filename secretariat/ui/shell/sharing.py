@@ -8,6 +8,7 @@ from typing import Any
 from PySide6.QtCore import QSize, QTimer
 from PySide6.QtWidgets import QApplication, QLineEdit
 
+from secretariat.core.draft_storage import move_drafts
 from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Permission, Role
 from secretariat.db.errors import ReadOnlyError
@@ -17,7 +18,6 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.form_drafts import move_drafts
 from secretariat.ui.shell.missing_actions import show_missing_actions
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow

@@ -13,6 +13,7 @@ from secretariat.core import key_storage
 from secretariat.core.encryption import EncryptionKey, KeyRequiredError, find_key, has_keys, normalize_key_text
 from secretariat.core.errors import SecretariatError, UserError
 from secretariat.core.i18n import N_, _
+from secretariat.core.password_strength import is_trivial_password
 from secretariat.core.progress import Progress
 from secretariat.db.raw_sqlite import read_file_key
 from secretariat.ui import theme
@@ -93,9 +94,15 @@ class KeyStepsDialog(ModalDialog):
         length = key_storage.MIN_PASSWORD_LENGTH
         advice = _("At least {count} characters. A short sentence is easy to remember.", count=length)
         different = _("The two passwords are different.")
-        self.add_password(
-            "password", text, help=advice, check=lambda typed: ("error", advice) if len(typed) < length else None
-        )
+
+        def check(typed: str) -> tuple[str, str] | None:
+            if len(typed) < length:
+                return "error", advice
+            if is_trivial_password(typed):
+                return "warning", _("This password is easy to guess. A short sentence is safer.")
+            return None
+
+        self.add_password("password", text, help=advice, check=check)
         self.add_password(
             "again",
             _("Type it again"),

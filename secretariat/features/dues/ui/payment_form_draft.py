@@ -4,11 +4,11 @@ from dataclasses import asdict
 
 from PySide6.QtWidgets import QLineEdit
 
+from secretariat.core.draft_storage import Draft
 from secretariat.features.dues.commands import Cheque
 from secretariat.features.dues.ui.payer_field import PayerChoice, PayerNameEdit
 from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.ledger.rules import ZERO
-from secretariat.ui.form_drafts import Draft
 
 
 def read_draft(form: PaymentForm) -> Draft:

@@ -13,6 +13,7 @@ from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
+from secretariat.core.draft_storage import Draft
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import join_details
@@ -31,7 +32,6 @@ from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
 from secretariat.ui.actions import act, confirm_duplicate_payment, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.form_drafts import Draft
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import row

@@ -10,6 +10,7 @@ from textwrap import shorten
 
 from PySide6.QtWidgets import QPushButton
 
+from secretariat.core.draft_storage import Draft
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.routes import Route
 from secretariat.features.association.default_letter_texts import load_default_template
@@ -17,7 +18,7 @@ from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, WriteToMembersRoute
 from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX
 from secretariat.ui.context import UiContext
-from secretariat.ui.form_drafts import Draft, FormDrafts
+from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, set_shown
 

@@ -1,0 +1,36 @@
+"""Remove or encrypt what an association leaves on this computer outside its file. See decision 073."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+from secretariat.core.draft_storage import drafts_file, read_drafts, write_drafts
+from secretariat.core.logging_setup import clear_logs
+from secretariat.core.user_dirs import cache_folder
+from secretariat.core.workstation_settings import Settings
+from secretariat.db.backup import list_backups
+from secretariat.db.raw_sqlite import read_file_key
+
+
+def remove_opened_documents() -> None:
+    """Delete the plain copies made for other programs. One that is still locked there goes at the next start."""
+    for name in ("records", "drafts", "letters"):
+        shutil.rmtree(cache_folder() / name, ignore_errors=True)
+
+
+def convert_leftovers(file: Path) -> None:
+    """Put a file's drafts under its key and, if it has one, delete the logs and documents that may quote it."""
+    key = read_file_key(file)
+    for path in {str(file), *(backup.original for backup in list_backups(file))}:
+        if drafts := read_drafts(drafts_file(path)):
+            write_drafts(drafts_file(path), drafts, key)
+    if key is not None:
+        clear_logs()
+        remove_opened_documents()
+
+
+def forget_signers(settings: Settings) -> None:
+    """Remove the chosen signatories, the only names of members in the settings."""
+    if settings.ui.pop("signers", None):
+        settings.save()
