@@ -417,10 +417,12 @@ def _issue_invoice(
     except TaxMismatchError as error:
         raise ValidationError({"taxation": error}) from error
     party = unit.get(Party, reader.party_id)
+    # The law asks for a company's head office, wherever its invoices are posted.
+    address = copy_fields(PostalAddress, party) if reader.is_organisation and party.city else reader.address
     particulars = {
         "name": party.name,
-        "parties": _build_party_lines(association, command.taxation, party),
-        "traders": _build_traders(association, party) if command.taxation.is_vat else [],
+        "parties": _build_party_lines(association, command.taxation, party, address),
+        "traders": _build_traders(association, party, address) if command.taxation.is_vat else [],
         "lines": [[text, str(net)] for (text, _amount), net in zip(lines, nets, strict=True)],
         "received": [str(debt.paid), debt.last_paid_on.isoformat() if debt.last_paid_on else None],
         "held": str(debt.held),
@@ -484,7 +486,9 @@ def _describe_enrolments(session: Session, due: DueRow) -> list[str]:
     return details
 
 
-def _build_party_lines(association: AssociationDetail, taxation: Taxation, party: Party) -> list[list[str]]:
+def _build_party_lines(
+    association: AssociationDetail, taxation: Taxation, party: Party, address: PostalAddress
+) -> list[list[str]]:
     """Build the [label, text] lines for seller and buyer, with their known registration numbers."""
     from stdnum.fr.siret import to_tva
 
@@ -492,16 +496,16 @@ def _build_party_lines(association: AssociationDetail, taxation: Taxation, party
     seller = _format_registration_numbers(
         association.siret, association.ridet, f"FR{to_tva(association.siret)}" if has_vat else ""
     )
-    town = f"{party.postcode} {party.city}".strip()
-    address = filter(None, (party.name, party.street, party.locality, town))
+    town = f"{address.postcode} {address.city}".strip()
+    lines = filter(None, (party.name, address.street, address.locality, town))
     buyer = _format_registration_numbers(party.siret, party.ridet, party.vat_number)
     return [
         [_("Issued by"), " · ".join((f"{association.name}, {format_registered_address(association)}", *seller))],
-        [_("Issued to"), " · ".join((", ".join(address), *buyer))],
+        [_("Issued to"), " · ".join((", ".join(lines), *buyer))],
     ]
 
 
-def _build_traders(association: AssociationDetail, party: Party) -> list[dict[str, Any]]:
+def _build_traders(association: AssociationDetail, party: Party, address: PostalAddress) -> list[dict[str, Any]]:
     """Build the Factur-X seller and buyer fields; empty unless the association has a SIRET and uses euros."""
     from stdnum.fr.siret import to_tva
 
@@ -509,11 +513,9 @@ def _build_traders(association: AssociationDetail, party: Party) -> list[dict[st
         return []
     vat_number, home = f"FR{to_tva(association.siret)}", get_address_country(association.address)
     seller = copy_fields(FacturXParty, association, country=home, vat_number=vat_number, is_person=False)
-    country = get_address_country(copy_fields(PostalAddress, party))
-    return [
-        asdict(seller),
-        asdict(copy_fields(FacturXParty, party, country=country, is_person=party.kind is PartyKind.PERSON)),
-    ]
+    buyer = asdict(copy_fields(FacturXParty, party, is_person=party.kind is PartyKind.PERSON))
+    buyer |= {key: value for key, value in asdict(address).items() if key in buyer and key != "name"}
+    return [asdict(seller), buyer | {"country": get_address_country(address)}]
 
 
 def _format_registration_numbers(siret: str, ridet: str, vat: str) -> list[str]:

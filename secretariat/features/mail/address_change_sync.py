@@ -21,8 +21,10 @@ def build_mailing_notices(unit: WriteUnit) -> Iterator[str]:
     such as those to a child whose record repeats the guardian's old address.
     """
     corrected = [*unit.find_changed_rows(Party, "email").values(), *unit.find_changed_rows(Contact, "email").values()]
+    # Somebody who changes employer does not take the former one's mail along.
+    left = {change.before["email"] for change in unit.find_deleted_rows(Contact)}
     for old, new in {(before.get("email"), after.get("email")) for before, after in corrected}:
-        if not old or not new:
+        if not old or not new or old in left:
             continue
         waiting = select(Message).where(Message.address == old, Message.state.in_(QUEUED_STATES)).with_for_update()
         messages = unit.session.scalars(waiting).all()

@@ -20,13 +20,14 @@ from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import SignatoryRow, Stationery
 from secretariat.features.mail.family_letters import (
     add_children_note,
+    address_second_parents,
     address_together,
     combine_letters,
     group_addressees,
     number_envelope_letters,
 )
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
-from secretariat.features.mail.rules import BILLING_MAILING_KINDS
+from secretariat.features.mail.rules import BILLING_MAILING_KINDS, NEWS_MAILING_KINDS
 from secretariat.features.mail.sender_details import SenderDetail, find_missing_sender_details
 from secretariat.features.mail.text.merge_fields import (
     MEMBER_FACT_FIELDS,
@@ -40,6 +41,7 @@ from secretariat.features.mail.text.template_engine import (
     Placeholder,
     TemplateType,
     compile_template,
+    find_custom_merge_fields,
     guard_empty_values,
     render_subject,
 )
@@ -92,6 +94,7 @@ class Correspondence(ABC):
         attached_files: Files added in the composer, the same for all addressees.
         page: Page of the letter on which the body is printed.
         remark: Note shown to a user who edits the body.
+        with_parent_copies: False if the user declined the copies to second parents.
     """
 
     letter_key: ClassVar[str] = LETTER
@@ -116,6 +119,7 @@ class Correspondence(ABC):
     attached_files: tuple[MailAttachment, ...] = ()
     page: int = 1
     remark: str = ""
+    with_parent_copies: bool = True
 
     @property
     def kind(self) -> str:
@@ -176,6 +180,8 @@ class Correspondence(ABC):
         """
 
         def reroute(addressee: Addressee) -> Addressee:
+            if addressee.family and addressee.family.second_parent_email.casefold() in bounce_dates:
+                addressee = replace(addressee, family=replace(addressee.family, second_parent_email=""))
             day = bounce_dates.get(addressee.email.casefold())
             if day is None or addressee.channel is not Channel.EMAIL:
                 return addressee
@@ -232,6 +238,14 @@ class Correspondence(ABC):
         if is_about_money:  # the usual subject states one member's amount
             letter = replace(letter, subject=f"{self.mailing_title} – {format_list([name for name, _text in letters])}")
         return add_children_note(letter, addressees[0].family)
+
+    def list_parent_copies(self, emailed: Sequence[Addressee]) -> list[list[Addressee]]:
+        """List, for each second parent who gets a copy of these e-mails, the children whom it concerns."""
+        is_news = self.mailing_kind.partition(":")[0] in NEWS_MAILING_KINDS
+        # A custom field may hold a personal ballot link or code.
+        if not is_news or not self.with_parent_copies or find_custom_merge_fields(f"{self.subject} {self.body}"):
+            return []
+        return address_second_parents(emailed)
 
     def address_envelope(self, group: Sequence[Addressee]) -> list[Addressee]:
         """Return the addressees of the letters in one envelope: one if it serves them all, else one for each."""

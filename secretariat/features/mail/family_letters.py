@@ -41,6 +41,23 @@ def address_together(group: Sequence[Addressee]) -> list[Addressee]:
     return [replace(addressee, family=family, address_lines=family.address_lines) for addressee in group]
 
 
+def address_second_parents(emailed: Sequence[Addressee]) -> list[list[Addressee]]:
+    """Readdress children to their second parents, grouped by address, unless that address gets the mail already."""
+    served = {"", *(addressee.email.casefold() for addressee in emailed)}
+    return group_addressees(
+        replace(
+            child,
+            channel=Channel.EMAIL,
+            email=family.second_parent_email,
+            # Parents may be separated: the copy is not headed with the other's name or home.
+            address_lines=(),
+            family=FamilyMail(home_key=family.home_key, members=family.members, adults=()),
+        )
+        for child in emailed
+        if (family := child.family) and family.second_parent_email.casefold() not in served
+    )
+
+
 def number_envelope_letters(letters: Sequence[Addressee], rank: int) -> list[Addressee]:
     """Return the letters of envelope ``rank``; several are numbered, and only the first shows the address."""
     if len(letters) == 1:

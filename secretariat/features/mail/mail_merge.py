@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, check_attachment_size
@@ -28,6 +29,7 @@ from secretariat.features.mail.sender import build_outbox_mail
 from secretariat.features.members.rules import Channel
 from secretariat.formats.eml_writer import build_eml_bytes, generate_message_id
 from secretariat.pdf.atomic_file_output import PdfWriteError
+from secretariat.pdf.letter_content import LetterParagraphs
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 from secretariat.pdf.merge_and_sanitize import is_pdf, sanitize_pdf
 
@@ -50,7 +52,8 @@ class MailMerge:
         """Yield the e-mails, then the printed letters, in recipient order."""
         done, total = 0, sum(map(len, self.channels_by_party.values()))
         by_address: defaultdict[tuple[str, bool], list[Addressee]] = defaultdict(list)
-        for addressee in self._select_recipients({Channel.EMAIL}):
+        emailed = self._select_recipients({Channel.EMAIL})
+        for addressee in emailed:
             by_address[addressee.email.casefold(), addressee.family is None].append(addressee)
         groups = list(by_address.values())
         for start in range(0, len(groups), _BATCH_SIZE):
@@ -66,6 +69,7 @@ class MailMerge:
                 progress.update(done, total)
             yield from emails
             emails.clear()
+        yield from map(self._build_parent_copy, self.text.list_parent_copies(emailed))
         envelopes = group_addressees(self._select_recipients(_PRINTED_CHANNELS))
         for start in range(0, len(envelopes), _BATCH_SIZE):
             batch = envelopes[start : start + _BATCH_SIZE]
@@ -124,6 +128,25 @@ class MailMerge:
                 contact_id=recipient.contact_id,
             )
             yield _assign_to(email, together)
+
+    def _build_parent_copy(self, children: Sequence[Addressee]) -> OutgoingMessage:
+        """Build a second parent's e-mail, without personal documents such as the proxy form and its code."""
+        personal_keys = {self.text.letter_key, *(one.key for one in self.text.enclosures if one.is_personal)}
+        letter = self.text.build_email_letter(children)
+        note = _("This is a copy for your information. Personal documents go to the legal guardian only.")
+        letter = replace(letter, parts=(LetterParagraphs(paragraphs=(note,), is_boxed=True), *letter.parts))
+        return OutgoingMessage(
+            party_id=0,
+            name=_("{names} (copy)", names=format_list([child.name for child in children])),
+            channel=Channel.EMAIL,
+            address=children[0].email,
+            subject=letter.subject,
+            text=render_letter_text(letter),
+            page=render_letter_html(letter),
+            files=self.text.build_attachments(children[0], set(self.enclosures) - personal_keys),
+            relative_ids=sorted(child.party_id for child in children),
+            is_parent_copy=True,
+        )
 
     def _build_printed_letter(self, recipient: Addressee) -> OutgoingMessage:
         (document,) = self.text.build_enclosures(recipient, {self.text.letter_key})

@@ -3,7 +3,7 @@
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import ForeignKey, Integer, Text
+from sqlalchemy import ForeignKey, Integer, Text, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
@@ -77,6 +77,8 @@ class Message(Record):
     replaces_id: Mapped[int | None] = mapped_column(ForeignKey("message.id"), default=None, index=True)
     addressed_to: Mapped[str] = mapped_column(default="")
     relative_ids: Mapped[list[int] | None] = mapped_column(Json, default=None)
+    # A second parent's copy has no party, so that it proves nothing; ``relative_ids`` lists the children.
+    is_parent_copy: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class MessageFile(Record):

@@ -12,7 +12,7 @@ from operator import attrgetter
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, Select, bindparam, distinct, exists, func, select
+from sqlalchemy import ColumnElement, Select, bindparam, case, distinct, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
@@ -77,8 +77,9 @@ def load_mailings(session: Session, search: str = "", mailing_id: int | None = N
     shared = shared.group_by(*by_state.selected_columns[:3], func.lower(Message.address))
     for row_mailing_id, channel, state, count in session.execute(shared):
         counts[row_mailing_id][channel is Channel.EMAIL][state] -= count - 1
-    reader = func.coalesce(Message.party_id, -Message.id)
-    readers = select(Message.mailing_id, func.min(Message.name), func.count(distinct(reader))).where(counted)
+    reader = case((~Message.is_parent_copy, func.coalesce(Message.party_id, -Message.id)))
+    name = func.coalesce(func.min(case((~Message.is_parent_copy, Message.name))), func.min(Message.name))
+    readers = select(Message.mailing_id, name, func.count(distinct(reader))).where(counted)
     recipients = {row[0]: row[1:] for row in session.execute(readers.group_by(Message.mailing_id))}
     words = normalize(search).split()
     matching_ids = _search_by_recipient(session, words) | _search_by_subject(session, words) if words else frozenset()
@@ -90,7 +91,7 @@ def load_mailings(session: Session, search: str = "", mailing_id: int | None = N
             emails=counts[mailing.id][True],
             letters=counts[mailing.id][False],
             reader=recipients[mailing.id][0],
-            reader_count=recipients[mailing.id][1],
+            reader_count=recipients[mailing.id][1] or 1,
         )
         for mailing in session.scalars(query if mailing_id is None else query.where(Mailing.id == mailing_id))
         if mailing.id in recipients
@@ -259,16 +260,16 @@ def load_current_addresses(
         ].append(message)
     for (roles, contact_id), group in by_roles.items():
         party_ids = {message.party_id for message in group if message.party_id}
-        recipients = load_addressees(session, on, roles, party_ids, contact_ids=[contact_id] if contact_id else ())
+        recipients = load_addressees(
+            session, on, roles, party_ids, contact_ids=[contact_id] if contact_id else (), with_non_members=True
+        )
         for message in group:
             reader = recipients.get(message.party_id or 0)
             if by_post:
                 addresses[message.id] = _format_envelope(message, reader) if reader is not None else ""
-            elif message.party_id is None or (reader is not None and reader.contact_id != contact_id):
+            elif reader is None or reader.contact_id != contact_id:
                 # A guest, or a contact who has left: do not redirect the message to a colleague.
                 addresses[message.id] = message.address
-            elif reader is None:  # no longer a member
-                addresses[message.id] = session.get_one(Party, message.party_id).email
             else:
                 addresses[message.id] = (
                     reader.email if message.channel is Channel.EMAIL else _format_envelope(message, reader)
@@ -409,6 +410,7 @@ class PendingMessage(NamedTuple):
     address: str
     at: datetime
     message_id: int | None = None
+    is_parent_copy: bool = False  # ``party_ids`` are then the children
 
     def has_changed(self, model: type[Record], condition: ColumnElement[bool]) -> bool:
         """Return whether any row of ``model`` matching the condition changed since this mail was queued."""

@@ -92,7 +92,7 @@ def build_guest_recipient(
 
     Args:
         key: Negative number used as the party id.
-        person: Name of the contact, if the guest is an organisation.
+        person: Name of an organisation's contact, or of a person's employer.
     """
     parsed_name = split_full_name(name if is_person else person)
     return MemberAddressee(
@@ -197,6 +197,7 @@ class OutgoingMessage:
     replaces_id: int | None = None
     addressed_to: str = ""
     relative_ids: list[int] | None = None
+    is_parent_copy: bool = False
     also_for: tuple[OutgoingMessage, ...] = ()
 
     @property

@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import date, datetime
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import bindparam, select
 
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import is_named_in, split_words
-from secretariat.db.change_journal import journal_change, journal_entry, load_row_changes
+from secretariat.db.change_journal import journal_change, journal_entry, load_row_changes, unpack_row_values
+from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.hookspecs import StaleChecks, find_mailing_kinds
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage, has_other_readers, load_message_content
 from secretariat.features.mail.rules import StaleReason
 from secretariat.features.members.models import Contact, Guardianship, HouseholdMember, Membership, Party
 from secretariat.features.members.queries import is_absorbed
-from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.addressees import load_addressees, load_contact_emails
 from secretariat.features.members.rules import ENDED, State
 
 DEATH_RECORDED = N_("Death of {person} recorded")
@@ -51,6 +54,13 @@ _DEATHS_SINCE_QUEUING = select(journal_entry.c.id).where(
     journal_entry.c.kind == "do",
     journal_entry.c.undone_by.is_(None),
 )
+_ENDING_CONTACTS = select(*_contact).where(
+    (_contact.organisation_id == bindparam("party_id")) | (_contact.person_id == bindparam("party_id")),
+    _contact.until.is_not(None),
+)
+_CONTACTS_DELETED_SINCE_QUEUING = select(_change.before).where(
+    _change.entry_id > _FIRST_QUEUING_ENTRY, _change.table_name == Contact.__tablename__, _change.operation == "delete"
+)
 
 
 def is_for_deceased(message: PendingMessage) -> bool:
@@ -71,6 +81,44 @@ def is_for_deceased(message: PendingMessage) -> bool:
     )
 
 
+def has_contact_left(message: PendingMessage) -> bool:
+    """Return whether the mail goes to a contact who has left the organisation since it was queued."""
+    session = message.session
+    address = message.address.casefold()
+    for organisation_id, person_id, work_email in _find_departed_contacts(message):
+        remaining = load_contact_emails(session, organisation_id, _to_local_date(message, message.at))
+        if person_id in remaining or address in remaining.values():  # came back, or a colleague took the address over
+            continue
+        if organisation_id in message.party_ids:
+            is_kept = session.get_one(Party, organisation_id).email.casefold() == address
+            if not is_kept and _is_addressed_to(message, person_id, work_email):
+                return True
+        elif work_email and address == work_email.casefold():
+            # A member in their own right chose the address on their record.
+            own = load_addressees(session, message.at.date(), party_ids=[person_id]).get(person_id)
+            if own is None or own.email.casefold() != address:
+                return True
+    return False
+
+
+def _find_departed_contacts(message: PendingMessage) -> Iterator[tuple[int, int, str]]:
+    """Yield (organisation id, person id, work e-mail) for the recipients' contacts that end after the queuing."""
+    connection = message.session.connection()
+    for party_id in message.party_ids:
+        for row in connection.execute(_ENDING_CONTACTS, {"party_id": party_id}).all():
+            was_planned = row.until >= _to_local_date(message, message.mailing.created_at)
+            if was_planned or message.has_changed(Contact, Contact.id == row.id):
+                yield row.organisation_id, row.person_id, row.email
+    for packed in connection.scalars(_CONTACTS_DELETED_SINCE_QUEUING, {"mailing_id": message.mailing.id}).all():
+        values = unpack_row_values(packed)
+        if values and {values["organisation_id"], values["person_id"]} & {*message.party_ids}:
+            yield values["organisation_id"], values["person_id"], values["email"]
+
+
+def _to_local_date(message: PendingMessage, instant: datetime) -> date:
+    return instant.astimezone(ZoneInfo(load_time_zone(message.session))).date()
+
+
 def _load_relative_ids(message: PendingMessage) -> list[int]:
     return message.session.connection().scalar(_RELATIVE_IDS, {"message_id": message.message_id}) or []
 
@@ -78,6 +126,9 @@ def _load_relative_ids(message: PendingMessage) -> list[int]:
 def has_family_changed(message: PendingMessage) -> bool:
     """Return whether a change of guardian or household since the queuing gives the mail to somebody else."""
     session = message.session
+    if message.is_parent_copy:
+        children = load_addressees(session, message.at.date(), party_ids=message.party_ids, with_non_members=True)
+        return not any(one.family and one.family.second_parent_email == message.address for one in children.values())
     if session.connection().scalar(_FAMILY_CHANGE_SINCE_QUEUING, {"mailing_id": message.mailing.id}) is None:
         return False
     relative_ids = _load_relative_ids(message)
@@ -147,10 +198,14 @@ MEMBERS_ONLY: StaleChecks = {has_membership_ended: StaleReason.LEFT}
 
 def find_stale_reason(message: PendingMessage) -> StaleReason | None:
     """Return the reason why a queued message must no longer be sent, or None if it is still valid."""
+    if 0 in message.party_ids and (child_ids := _load_relative_ids(message)):
+        message = message._replace(party_ids=child_ids, is_parent_copy=True)
     if is_absorbed(message.session, message.party_ids):
         return StaleReason.MERGED
     if is_for_deceased(message):
         return StaleReason.DECEASED
+    if has_contact_left(message):
+        return StaleReason.CONTACT
     if has_family_changed(message):
         return StaleReason.FAMILY
     checks = (check for kind in find_mailing_kinds(message.mailing.kind) for check in kind.stale_checks.items())

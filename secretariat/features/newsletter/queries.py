@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
 from hashlib import sha256
 from zoneinfo import ZoneInfo
@@ -13,11 +13,10 @@ from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.postal_addresses import get_address_country
 from secretariat.db.change_journal import journal_change, journal_entry, load_journal_history
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association import queries as association_queries
-from secretariat.features.association.queries import load_association_detail, load_member_kind
+from secretariat.features.association.queries import load_member_kind
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries import load_event_rows
@@ -31,9 +30,8 @@ from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.members.models import CompetenceDomain, Consent, Contact, Membership, Party, PartyDomain
 from secretariat.features.members.queries import select_joined_members
 from secretariat.features.members.queries.addressees import (
+    AddressBook,
     FamilyDirectory,
-    MemberEmailResolver,
-    build_addressee,
     load_addressees,
 )
 from secretariat.features.members.rows import MemberAddressee
@@ -42,6 +40,7 @@ from secretariat.features.newsletter.models import Issue, IssueBlock, Tender
 from secretariat.features.newsletter.rows import BlockRow, IssueDetail, Newcomer, NewsletterProgrammeLine, TenderRow
 from secretariat.features.newsletter.rules import (
     PROGRAMME_HORIZON,
+    SECOND_PARENT_PURPOSE,
     STANDARD_BLOCKS,
     BlockKind,
     IssueState,
@@ -94,7 +93,7 @@ class Audience:
         )
 
 
-def load_consent_states(session: Session, purpose: Purpose) -> dict[int, bool]:
+def load_consent_states(session: Session, purpose: str) -> dict[int, bool]:
     """Return whether each party currently consents to a purpose, by id. Parties never asked are absent."""
     states: dict[int, bool] = {}
     query = select(Consent.party_id, Consent.withdrawn_on).where(Consent.purpose == purpose)
@@ -139,25 +138,16 @@ def load_newsletter_recipients(session: Session, on: date, audience: Audience) -
     An organisation is addressed through its communication contact if it has one.
     """
     recipients = load_addressees(session, on, _ADDRESSED_TO, audience.members)
+    for party_id, agrees in load_consent_states(session, SECOND_PARENT_PURPOSE).items():
+        if not agrees and (child := recipients.get(party_id)) and child.family:
+            recipients[party_id] = replace(child, family=replace(child.family, second_parent_email=""))
     if not audience.subscribed_contacts:
         return recipients
     ids = {*audience.subscribed_contacts, *audience.subscribed_contacts.values()}
     parties = {party.id: party for party in session.scalars(select(Party).where(Party.id.in_(ids)))}
-    mailboxes, home = (
-        MemberEmailResolver(session, on, ids),
-        get_address_country(load_association_detail(session).address),
-    )
+    book = AddressBook(session, on, ids)
     for person_id, member_id in audience.subscribed_contacts.items():
-        person = parties[person_id]
-        recipients[person_id] = build_addressee(
-            person,
-            number="",
-            email=mailboxes.get_person_email(person_id, person.email, member_id),
-            people=(),
-            postal=None,
-            home=home,
-            organisation=parties[member_id],
-        )
+        recipients[person_id] = book.find_reader(parties[person_id], employer=parties[member_id])
     return recipients
 
 

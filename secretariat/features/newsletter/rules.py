@@ -13,6 +13,8 @@ from secretariat.core.text_normalization import normalize
 
 PROGRAMME_HORIZON = timedelta(weeks=6)
 """Length of the period that the programme covers."""
+SECOND_PARENT_PURPOSE = "Lettre d’information (second parent)"
+"""Purpose under which a child's record stores that the second parent unsubscribed. It is shown as a typed one is."""
 REMINDER_WEEKDAY = 4
 """Weekday (Friday) from which the user is reminded of an unsent issue."""
 

@@ -41,6 +41,7 @@ from secretariat.features.newsletter.queries import (
 from secretariat.features.newsletter.rows import BlockRow, EndedConsent, IssueDetail, TenderRow
 from secretariat.features.newsletter.rules import (
     REMINDER_WEEKDAY,
+    SECOND_PARENT_PURPOSE,
     STANDARD_BLOCKS,
     WITH_FILE,
     BlockKind,
@@ -111,14 +112,17 @@ class NewsletterLettersActions(LetterServiceBase):
                 unit.workstation, unit.is_undoable = "", False
             on = min(answer.on or date.max, self._today(unit))
             parties = _find_readers_by_email(unit.session, answer.sender, self._today(unit))
-            if not parties:
+            children = _find_children_copied_to(unit.session, answer.sender)
+            if not parties and not children:
                 raise UnknownReaderError(
                     N_("No newsletter recipient has the address “{address}”."), address=answer.sender
                 )
-            ids, names = zip(*((party.id, party.name) for party in parties), strict=True)
+            ids, names = zip(*((party.id, party.name) for party in parties or children), strict=True)
             unit.label(UNSUBSCRIBED_MESSAGES[purpose], name=format_list(names))
             for party in parties:
                 withdraw_party_consent(unit, party.id, purpose, on, answer.subject)
+            for child in children:
+                withdraw_party_consent(unit, child.id, SECOND_PARENT_PURPOSE, on, answer.subject)
             return EndedConsent(party_ids=ids, names=names, purpose=purpose, on=on)
 
 
@@ -136,6 +140,13 @@ def _load_reader_domains(session: Session, readers: Audience) -> Mapping[int, fr
         party_id: frozenset(names[domain_id] for domain_id in readers.domains_of(party_id))
         for party_id in readers.readers - readers.without_tenders
     }
+
+
+def _find_children_copied_to(session: Session, address: str) -> Sequence[Party]:
+    """Return the children whose second parent was sent copies at an address."""
+    copies = select(Message.relative_ids).where(Message.is_parent_copy, func.lower(Message.address) == address.lower())
+    child_ids = {child_id for ids in session.scalars(copies) for child_id in ids or ()}
+    return session.scalars(select(Party).where(Party.id.in_(child_ids)).order_by(Party.sort_key)).all()
 
 
 def _find_readers_by_email(session: Session, address: str, on: date) -> Sequence[Party]:
@@ -356,7 +367,8 @@ def check_issue_not_sent(unit: WriteUnit, issue: Issue) -> None:
 
 def is_newsletter_opted_out(outgoing: PendingMessage) -> bool:
     """Return whether all recipients of a queued message have unsubscribed from the newsletter."""
-    consent_states = load_consent_states(outgoing.session, Purpose.NEWSLETTER)
+    purpose = SECOND_PARENT_PURPOSE if outgoing.is_parent_copy else Purpose.NEWSLETTER
+    consent_states = load_consent_states(outgoing.session, purpose)
     return all(consent_states.get(party_id) is False for party_id in outgoing.party_ids)
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from datetime import date, datetime, time
 from decimal import Decimal
 from functools import partial
@@ -17,7 +16,6 @@ from sqlalchemy.orm import Session
 from secretariat.core import locale_formatting
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.i18n import TextChoices, _
-from secretariat.core.postal_addresses import get_address_country
 from secretariat.core.untrusted_files import mark_as_downloaded
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import from_journal_value, to_journal_value
@@ -27,13 +25,12 @@ from secretariat.features.association.queries import load_association_detail, lo
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Mandate
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
-from secretariat.features.events.queries.letter_recipients import build_guest_recipient
 from secretariat.features.ledger.rules import PaymentMethod
-from secretariat.features.mail.rows import MailAttachment
+from secretariat.features.mail.rows import MailAttachment, build_guest_recipient
 from secretariat.features.members.importing.existing_member_values import format_field_value
 from secretariat.features.members.importing.importable_fields import BY_KEY
 from secretariat.features.members.models import Consent, Party, PartyAddress
-from secretariat.features.members.queries.addressees import build_addressee
+from secretariat.features.members.queries.addressees import AddressBook
 from secretariat.features.members.queries.households import load_housemates
 from secretariat.features.members.rows import ConsentRow, MemberAddressee
 from secretariat.features.members.rules import Purpose
@@ -307,7 +304,7 @@ def export_dossier(session: Session, person_id: int, target: Path, today: date, 
     mark_as_downloaded(target)  # it holds the person's attachments
 
 
-def build_subject_recipient(session: Session, person: DataSubjectRow) -> MemberAddressee:
+def build_subject_recipient(session: Session, person: DataSubjectRow, on: date) -> MemberAddressee:
     """Build the mail recipient for a non-member: the request's address, else own, else work.
 
     The address of a former job is never used, because others now read that mailbox.
@@ -318,9 +315,7 @@ def build_subject_recipient(session: Session, person: DataSubjectRow) -> MemberA
     own_email = "" if person.has_left_email else person.email
     email = next(filter(None, session.scalars(request_emails.order_by(DataRequest.id.desc()))), own_email)
     if person.id < 0:
-        return build_guest_recipient(person.id, person.name, email)
-    home = get_address_country(load_association_detail(session).address)
-    recipient = build_addressee(
-        session.get_one(Party, person.id), number="", email=email, people=(), postal=None, home=home
-    )
-    return replace(recipient, number=person.number)
+        return build_guest_recipient(person.id, person.name, email, is_person=True)
+    party = session.get_one(Party, person.id)
+    book = AddressBook(session, on, [person.id])
+    return book.find_reader(party, number=person.number, given_email=email, is_email_final=True)

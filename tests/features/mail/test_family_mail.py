@@ -109,6 +109,8 @@ def test_minor_without_guardian_is_reached_through_the_adults(app: Application, 
     (alone,) = send(app, [tom])
     assert (alone.addressed_to, alone.text.partition("\n")[0]) == ("Famille BARBIER", "Bonjour,")
     app.members.group_into_household([tom, families.monique])
+    assert [email.address for email in send(app, [tom])] == ["tom@example.org"]
+    edit(app, tom, email="")
     (email,) = send(app, [tom])
     assert (email.address, email.addressed_to) == ("barbier@example.org", "Jean-Pierre et Monique BARBIER")
 

@@ -15,6 +15,7 @@ from secretariat.features.association.rules import MeetingKind, MembershipYearKi
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.planning.rules import compute_agenda_years
@@ -22,9 +23,12 @@ from secretariat.features.meetings.rules import AttendanceStatus, RollEntry
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rules.questions import list_questions
 from secretariat.features.meetings.text import format_reasons
+from secretariat.features.members.commands import EditMember
+from secretariat.features.members.rules import Channel
 from tests.helpers.club import create_club
-from tests.helpers.families import Families, add_families, add_person
+from tests.helpers.families import SENDER, Families, add_families, add_person, send_emails
 from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.meetings_sample import list_convocations
 
 pytestmark = pytest.mark.slow  # whole meetings
 
@@ -228,3 +232,17 @@ def test_the_closing_list_does_not_repeat_the_guardian_note(app: Application, fa
 def test_nobody_is_said_to_convene_under_silent_statutes(app: Application, families: Families) -> None:
     app.committees.name_officers(NameOfficers(officers=((MandateFunction.PRESIDENT, families.monique),)))
     assert app.meetings.detail(plan_assembly(app)).convened_by == ""
+
+
+@pytest.mark.both_databases
+def test_copy_to_the_second_parent_has_no_proxy_form_and_convenes_nobody(app: Application, families: Families) -> None:
+    app.members.edit_member(
+        EditMember(party_id=families.hugo, version=None, extra={"second_email": "papa@example.org"})
+    )
+    meeting_id = plan_assembly(app)
+    letters = app.meetings.convocation_letters(meeting_id)
+    channels = {families.hugo: (Channel.EMAIL,)}
+    mailing_id = queue_mailing(app, letters, channels, enclosures=("convocation", "date"), sender=SENDER, held_s=0)
+    _original, copy = send_emails(app)
+    assert (copy.address, [file.media_type for file in copy.files]) == ("papa@example.org", ["text/calendar"])
+    assert len(list_convocations(app, meeting_id)) == app.outbox.mailing(mailing_id).reader_count == 1

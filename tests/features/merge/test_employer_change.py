@@ -131,7 +131,7 @@ def test_his_personal_data_never_go_to_the_firm_that_he_left(app: Application, e
     move(app, he, since=app.today, email=email)
     with app.store.read() as unit:
         (person,) = load_selected_subjects(unit.session, [he.person], app.today)
-        assert build_subject_recipient(unit.session, person).email == email
+        assert build_subject_recipient(unit.session, person, app.today).email == email
 
 
 def test_his_leaving_has_a_line_of_its_own_in_the_journal_and_so_has_the_making_of_the_record(app: Application) -> None:

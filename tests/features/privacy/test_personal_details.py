@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
+from secretariat.core.questions import answering
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.privacy.rules.pii_matching_and_redaction import TraceMatcher, iter_name_traces
 from tests.helpers.services.mail_sample import add_association
@@ -32,7 +33,8 @@ def test_the_mobile_and_personal_email_of_a_line_are_the_contacts(app: Applicati
 def test_an_erasure_asks_about_the_details_left_on_the_firm(app: Application, tmp_path: Path, is_erased: bool) -> None:
     firm = import_firm(app, tmp_path, "06 39 98 13 53;")
     (contact,) = firm.contacts
-    app.members.remove_contact(contact.id)
+    with answering(lambda _question: True):  # the firm keeps the address
+        app.members.remove_contact(contact.id)
     assert len(app.privacy.plan_erasure([contact.person_id]).firm_details) == 2
     app.anonymise([contact.person_id], with_firm_details=is_erased)
     firm = app.members.member(firm.id)

@@ -68,6 +68,11 @@ BILLING_MAILING_KINDS = frozenset(
 )
 """Kinds of mailing that go to the billing contact."""
 
+NEWS_MAILING_KINDS = frozenset(
+    {"letter", "newsletter", "convocation", "cancellation", "invitation", "event_reminder", "event_change"}
+)
+"""Kinds of mailing of which a child's second parent gets a copy."""
+
 
 class StaleReason(TextChoices):
     """Reason why a queued message is out of date or no longer wanted, and is not sent."""
@@ -85,6 +90,7 @@ class StaleReason(TextChoices):
     PRICE = "price", N_("Not sent: the price has changed since")
     LEFT = "left", N_("Not sent: the membership has ended since")
     DECEASED = "deceased", N_("Not sent: the recipient has died")
+    CONTACT = "contact", N_("Not sent: the contact has left the organisation")
     FAMILY = "family", N_("Not sent: the household or the legal guardian has changed since")
     TEXT = "text", N_("Not sent: the text has changed since")
     SIGNATURE = "signature", N_("Not sent: the signature is no longer valid")

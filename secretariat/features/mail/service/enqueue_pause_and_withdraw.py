@@ -28,6 +28,7 @@ from secretariat.features.mail.models import Mailing, Message, MessageFile, Stor
 from secretariat.features.mail.queries import (
     HTML_MEDIA_TYPE,
     TEXT_MEDIA_TYPE,
+    PendingMessage,
     has_combined_attachments,
     load_current_addresses,
     load_message_content,
@@ -46,6 +47,7 @@ from secretariat.features.mail.service.outbox_service_base import (
     build_message_columns,
     format_recipient_names,
 )
+from secretariat.features.mail.stale_mail import has_contact_left
 from secretariat.features.members.rules import Channel
 from secretariat.net.smtp_replies import BAD_ADDRESS_REPLY, TOO_LARGE_REPLY, classify_reply
 
@@ -143,6 +145,9 @@ class EnqueueActions(OutboxBase):
             address = load_current_addresses(unit.session, [(message, mailing.kind)], self._today(unit))[message_id]
             if not address or has_combined_attachments(unit.session, message):
                 address = message.address
+            now = self._store.clock.now()
+            if has_contact_left(PendingMessage(unit.session, mailing, [message.party_id or 0], address, now)):
+                raise UserError(N_("This contact has left the organisation. Write a new message to another contact."))
             copy = replace(load_message_content(unit.session, message), address=address, replaces_id=None)
             title = _("Copy: {title}", title=mailing.title)
         return self.enqueue(QueueMailing(kind=COPY_MAILING_KIND, title=title, sender=sender, messages=[copy]))

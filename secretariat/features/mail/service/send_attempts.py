@@ -93,7 +93,7 @@ class SendQueueActions(OutboxBase):
                     content = queries.load_message_content(unit.session, message, others, parts_cache)
                     return ClaimedEmail(number=number, kind=mailing.kind, content=content)
                 # other members at this address still get the e-mail
-                if stale_reason in (StaleReason.MERGED, StaleReason.DECEASED, StaleReason.LEFT):
+                if stale_reason in (StaleReason.MERGED, StaleReason.DECEASED, StaleReason.CONTACT, StaleReason.LEFT):
                     ids = [row.id for row in claimed if self._find_stale_reason(unit, mailing, [row]) is stale_reason]
                     withdrawal = {
                         "state": MessageState.WITHDRAWN,

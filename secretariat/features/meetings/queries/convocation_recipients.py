@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
 from zoneinfo import ZoneInfo
@@ -13,8 +13,6 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_short_date
-from secretariat.core.postal_addresses import get_address_country
-from secretariat.features.association.queries import load_association_detail
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rows import Addressee
@@ -29,15 +27,12 @@ from secretariat.features.meetings.queries.members_to_convene import (
 )
 from secretariat.features.meetings.rows import RecipientRow, RollDetail
 from secretariat.features.meetings.rules import Reason, RollEntry
-from secretariat.features.members.models import Membership, Party, PartyAddress
+from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.addressees import (
-    ContactInfo,
-    FamilyDirectory,
-    MemberEmailResolver,
-    build_addressee,
-    load_role_holders,
+    AddressBook,
 )
-from secretariat.features.members.rules import AddressKind, Channel, PartyKind, State
+from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules import Channel, State
 
 
 def load_convocation_recipients(
@@ -55,30 +50,14 @@ def load_convocation_recipients(
         issued[party_id] = issued_at.astimezone(zone).date()
         if sent_on is not None:
             sent[party_id] = sent_on
-    people, mailboxes = load_role_holders(session, today), MemberEmailResolver(session, today)
-    postal = {
-        address.party_id: address
-        for address in session.scalars(select(PartyAddress).where(PartyAddress.kind == AddressKind.POSTAL))
-    }
+    book = AddressBook(session, today)
     entries = {entry.party_id: entry for entry in roll.entries}
-    home_country = get_address_country(load_association_detail(session).address)
-    families = FamilyDirectory(session, today)
     rows = [
         _build_recipient(
-            party,
-            number=number,
+            book.find_reader(party, number=number, employer=organisation),
             entry=entries.get(party.id),
             counts_without_vote=party.id in roll.non_voter_ids,
-            email=(
-                mailboxes.get_organisation_email(party.id, party.email)
-                if party.kind is PartyKind.ORGANISATION
-                else mailboxes.get_person_email(party.id, party.email, organisation.id if organisation else None)
-            ),
-            people=people.get(organisation.id if organisation else party.id, ()),
-            postal=postal.get(organisation.id if organisation else party.id),
             organisation=organisation,
-            home_country=home_country,
-            families=families,
             is_candidate=is_candidate,
             issued_on=issued.get(party.id),
             sent_on=sent.get(party.id),
@@ -150,25 +129,16 @@ def _iter_convened_parties(
 
 
 def _build_recipient(
-    party: Party,
+    reader: MemberAddressee,
     *,
-    number: str,
     entry: RollEntry | None,
     counts_without_vote: bool,
-    email: str,
-    people: Sequence[ContactInfo],
-    postal: PartyAddress | None,
     organisation: Party | None,
     is_candidate: bool,
     issued_on: date | None,
     sent_on: date | None,
-    home_country: str,
-    families: FamilyDirectory,
 ) -> RecipientRow:
-    reader = build_addressee(
-        party, number=number, email=email, people=people, postal=postal, home=home_country, organisation=organisation
-    )
-    reader = families.route(reader)
+    employer_id = organisation.id if organisation else None
     if is_candidate:
         reasons: tuple[Reason, ...] = ((N_("candidate, not yet a member"), {}),)
     else:
@@ -176,7 +146,7 @@ def _build_recipient(
     return copy_fields(
         RecipientRow,
         reader,
-        id=party.id,
+        id=reader.party_id,
         votes=entry.votes if entry else 0,
         may_vote=entry is not None and entry.may_vote,
         reasons=reasons,
@@ -184,6 +154,6 @@ def _build_recipient(
         is_candidate=is_candidate,
         issued_on=issued_on,
         sent_on=sent_on,
-        organisation_id=party.id if reader.is_organisation else organisation.id if organisation else None,
-        organisation=(party if reader.is_organisation else organisation or party).name,
+        organisation_id=reader.party_id if reader.is_organisation else employer_id,
+        organisation=organisation.name if organisation and not reader.is_organisation else reader.name,
     )

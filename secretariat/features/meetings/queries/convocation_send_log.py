@@ -21,7 +21,7 @@ def select_all_convocations(meeting_id: int | None, *columns: Any) -> Select[Any
     query = (
         select(*columns)
         .join_from(Message, Mailing)
-        .where(Mailing.kind == CONVOCATION, Mailing.about_table == Meeting.__tablename__)
+        .where(Mailing.kind == CONVOCATION, Mailing.about_table == Meeting.__tablename__, ~Message.is_parent_copy)
     )
     return query if meeting_id is None else query.where(Mailing.about_id == meeting_id)
 

@@ -257,7 +257,7 @@ class MemberLettersService(LetterServiceBase):
             *((documents,) if has_attached_files(session, people.values()) else ()),
         )
         recipients = {
-            key: members.get(key) or build_subject_recipient(session, person) for key, person in people.items()
+            key: members.get(key) or build_subject_recipient(session, person, on) for key, person in people.items()
         }
         strangers = frozenset(key for key, person in people.items() if key not in members or person.tie)
         return recipients, {"enclosures": enclosures, "dossier": load_cached_dossier, "strangers": strangers}

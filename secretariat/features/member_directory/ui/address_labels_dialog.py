@@ -10,18 +10,10 @@ from typing import BinaryIO
 
 from secretariat.application import Application
 from secretariat.core.i18n import N_, ngettext
-from secretariat.core.postal_addresses import (
-    PostalAddress,
-    find_address_error,
-    format_address_lines,
-    get_address_country,
-)
 from secretariat.core.progress import Progress
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
-from secretariat.features.members.rows import MemberDetail
-from secretariat.features.members.rules import AddressKind, ContactRoleKind
 from secretariat.features.members.rules.family_mail import FamilyMail, join_family_mail
 from secretariat.features.members.ui.shared.label_printing_dialog_base import (
     MAX_PREVIEW_CELLS,
@@ -94,8 +86,8 @@ class AddressLabelsDialog(LabelSheetDialog):
 def load_address_labels(app: Application, party_ids: Sequence[int], progress: Progress) -> AddressLabelsDraft:
     """Load the members' address labels, one for each household. Do not call from the GUI thread."""
     association = app.association.detail()
-    home = get_address_country(association.address)
     addressees = app.members.addressees(party_ids)
+    party_ids = [party_id for party_id in party_ids if party_id in addressees]
     families = {party_id: addressee.family for party_id, addressee in addressees.items() if addressee.family}
     by_home: defaultdict[int, list[FamilyMail]] = defaultdict(list)
     for member_family in families.values():
@@ -103,9 +95,8 @@ def load_address_labels(app: Application, party_ids: Sequence[int], progress: Pr
     labels: dict[tuple[str, int], AddressLabel] = {}
     missing = []
     for done, party_id in enumerate(party_ids, start=1):
-        detail = app.members.member(party_id)
-        address = build_member_postal_address(detail)
-        key, lines = ("party", party_id), () if find_address_error(address) else format_address_lines(address, home)
+        key = "party", party_id
+        lines = addressees[party_id].address_lines
         if party_id in families:
             family = join_family_mail(by_home[families[party_id].home_key])
             if not (lines and family.is_for_one_adult):
@@ -113,31 +104,11 @@ def load_address_labels(app: Application, party_ids: Sequence[int], progress: Pr
         if lines:
             labels[key] = AddressLabel(lines=lines)
         else:
-            missing.append(detail.name)
+            missing.append(addressees[party_id].name)
         progress.update(done, len(party_ids))
     return AddressLabelsDraft(
         labels=tuple(labels.values()),
         missing=tuple(missing),
         author=association.name,
         is_demonstration=association.is_demonstration,
-    )
-
-
-def build_member_postal_address(detail: MemberDetail) -> PostalAddress:
-    """Return a member's postal address, or else the main address.
-
-    The attention line defaults to the member's representative.
-    """
-    person = next((contact.name for contact in detail.contacts if ContactRoleKind.REPRESENTATIVE in contact.roles), "")
-    postal = next((candidate for candidate in detail.addresses if candidate.kind is AddressKind.POSTAL), None)
-    address = postal or detail
-    return PostalAddress(
-        name=address.name or detail.name,
-        attention=(postal.attention if postal else "") or person,
-        building=address.building,
-        street=address.street,
-        locality=address.locality,
-        postcode=address.postcode,
-        city=address.city,
-        country=address.country,
     )

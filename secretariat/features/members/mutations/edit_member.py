@@ -12,8 +12,9 @@ from sqlalchemy import or_
 
 from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying_and_validation import UNCHANGED, Unchanged
-from secretariat.core.i18n import N_
-from secretariat.core.text_normalization import name_key, normalize
+from secretariat.core.i18n import N_, _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.text_normalization import is_named_in, name_key, normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.members.commands import EditMember, NewAddress
@@ -32,6 +33,7 @@ from secretariat.features.members.mutations.bulk_insert import check_number, get
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
 from secretariat.features.members.mutations.dues_options import set_activities, set_discount
 from secretariat.features.members.mutations.households import unlink_person
+from secretariat.features.members.queries.addressees import load_contact_emails
 from secretariat.features.members.rules import (
     ContactRoleKind,
     PartyKind,
@@ -42,7 +44,7 @@ from secretariat.features.members.rules import (
 from secretariat.features.members.rules.errors import InUseError
 from secretariat.features.members.rules.extra_fields import ExtraKind
 from secretariat.features.members.rules.field_definitions_and_defaults import MEMBERSHIP_FACTS, PARTY_FACTS
-from secretariat.features.members.rules.name_parsing import split_full_name
+from secretariat.features.members.rules.name_parsing import is_general_email, split_full_name
 
 _TYPO_MIN_SIMILARITY = 85
 
@@ -242,6 +244,7 @@ def end_role(unit: WriteUnit, row: ContactRole, on: date) -> None:
 
 def end_contact(unit: WriteUnit, contact: Contact, on: date) -> None:
     """End a contact and its roles on the day before ``on``, or delete them if they had not begun by then."""
+    _remove_from_addresses(unit, contact, on)
     for row in unit.session.query(ContactRole).filter_by(contact_id=contact.id).all():
         if contact.since is not None and contact.since >= on:
             unit.delete(row)
@@ -251,6 +254,32 @@ def end_contact(unit: WriteUnit, contact: Contact, on: date) -> None:
         unit.delete(contact)
     else:
         contact.until = on - timedelta(days=1)
+
+
+def _remove_from_addresses(unit: WriteUnit, contact: Contact, on: date) -> None:
+    """Take a leaving contact's name and e-mail address off the organisation's record, where lists often repeat them."""
+    firm = unit.get(Party, contact.organisation_id)
+    person = unit.get(Party, contact.person_id)
+    for address in unit.session.query(PartyAddress).filter_by(party_id=firm.id).all():
+        if is_named_in(person.name, address.attention):
+            address.attention = ""
+    email = firm.email.casefold()
+    if not email or email not in (contact.email.casefold(), person.email.casefold()) or is_general_email(email):
+        return
+    others = [other for id_, other in load_contact_emails(unit.session, firm.id, on).items() if id_ != person.id]
+    if email in others:
+        return
+    question = ActionQuestion(
+        title=_("Stop writing to {address}?", address=firm.email),
+        text=_(
+            "{name} has no other e-mail address. Without it, mail will go by post until you add a contact.",
+            name=firm.name,
+        ),
+        proposed=_("Stop using this address"),
+        alternative=_("Keep this address"),
+    )
+    if any(others) or not chooses_alternative(question):
+        firm.email = ""
 
 
 def _load_current_roles(unit: WriteUnit, contact_ids: Sequence[int], on: date) -> list[ContactRole]:

@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import cached_property
 from operator import attrgetter
 from typing import NamedTuple
 
@@ -38,8 +39,10 @@ from secretariat.features.members.queries.households import load_guardian_ids, l
 from secretariat.features.members.rows import MemberAddressee, PayerRow
 from secretariat.features.members.rules import ENDED, AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_adult, is_minor
+from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.family_mail import FamilyMail, NamedPerson, sort_persons
 from secretariat.features.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
+from secretariat.features.members.rules.name_parsing import is_general_email
 
 LETTER_RECIPIENT_ROLES = (ContactRoleKind.CONVOCATIONS, ContactRoleKind.REPRESENTATIVE, ContactRoleKind.ALTERNATE)
 """Contact roles that receive an organisation's letters, in order of preference."""
@@ -61,35 +64,55 @@ class MemberEmailResolver:
             role.since.is_(None) | (role.since <= on),
             role.until.is_(None) | (role.until >= on),
         )
+        is_gone = (contact.until < on) | contact.person_id.in_(select_deceased_ids())
         query = (
             select(contact.organisation_id, contact.person_id, role.role, contact.email, person.email)
+            .add_columns(is_gone.label("is_gone"), contact.until)
             .join(Party.__table__, person.id == contact.person_id)
             .outerjoin(ContactRole.__table__, is_role_held)
-            .where(
-                contact.since.is_(None) | (contact.since <= on),
-                contact.until.is_(None) | (contact.until >= on),
-            )
+            .where(contact.since.is_(None) | (contact.since <= on))
             .order_by(contact.organisation_id, contact.position, contact.id)
         )
         if party_ids is not None:
             query = query.where(contact.organisation_id.in_(party_ids) | contact.person_id.in_(party_ids))
         self._people: dict[int, _People] = defaultdict(list)
         self._work_emails: dict[int, list[str]] = defaultdict(list)
-        for organisation_id, person_id, held_role, work_email, private_email in session.execute(query).yield_per(1_000):
-            self._people[organisation_id].append((person_id, held_role, work_email or private_email))
-            if work_email:
-                self._work_emails[person_id].append(work_email)
+        self._left_emails: dict[int, set[str]] = defaultdict(set)
+        self._deceased_emails: dict[int, set[str]] = defaultdict(set)
+        for row in session.execute(query).yield_per(1_000):
+            organisation_id, person_id, held_role, work_email, private_email, has_gone, until = row
+            if not has_gone:
+                self._people[organisation_id].append((person_id, held_role, work_email or private_email))
+                if work_email:
+                    self._work_emails[person_id].append(work_email)
+            elif until is not None and until < on:
+                self._left_emails[organisation_id].add(work_email.casefold())
+            else:  # a death recorded on the person's own membership does not end the contact
+                self._deceased_emails[organisation_id] |= {work_email.casefold(), private_email.casefold()}
+
+    def is_contact(self, person_id: int, organisation_id: int) -> bool:
+        """Return whether a person is alive and still a contact of an organisation."""
+        return any(id_ == person_id for id_, _role, _email in self._people.get(organisation_id, ()))
+
+    def has_left_address(self, person_id: int, email: str, organisation_id: int) -> bool:
+        """Return whether an address belongs to a job that the person no longer has."""
+        is_former = email.casefold() in self._left_emails.get(organisation_id, ())
+        return is_former and not self.is_contact(person_id, organisation_id)
 
     def get_organisation_email(
         self, party_id: int, own_email: str, roles: Sequence[ContactRoleKind] = LETTER_RECIPIENT_ROLES
     ) -> str:
         """Return the e-mail of the preferred contact, else of the organisation, else of any contact, else ``""``."""
         people = self._people.get(party_id, [])
+        if own_email.casefold() in self._deceased_emails.get(party_id, ()) and not is_general_email(own_email):
+            own_email = ""
         chosen = next((email for wanted in roles for _id, role, email in people if role is wanted), "")
         return _find_first_usable((chosen, own_email, *(email for _id, _role, email in people)))
 
     def get_person_email(self, party_id: int, own_email: str, organisation_id: int | None = None) -> str:
         """Return a person's e-mail at the given organisation, else ``own_email``, else any other work address."""
+        if organisation_id and self.has_left_address(party_id, own_email, organisation_id):
+            own_email = ""
         organisation_emails = [
             email for id_, _role, email in self._people.get(organisation_id or 0, []) if id_ == party_id
         ]
@@ -110,12 +133,93 @@ _get_template_fields = attrgetter(*TEMPLATE_FACTS)
 class ContactInfo:
     """Hold a contact together with one of its roles in an organisation."""
 
+    person_id: int
     role: ContactRoleKind
     name: str
     civility: str
     first_name: str
     last_name: str
     function: str
+
+
+class AddressBook:
+    """Tell who reads a party's mail on a date, and at which addresses (decision 068).
+
+    ``party_ids`` limits what is loaded, and ``contact_ids`` is as in ``load_addressees``.
+    """
+
+    def __init__(
+        self, session: Session, on: date, party_ids: Collection[int] | None = None, *, contact_ids: Collection[int] = ()
+    ) -> None:
+        self._session = session
+        self._on = on
+        self._home = _load_home_country(session)
+        self._role_holders = load_role_holders(session, on, party_ids)
+        self._emails = MemberEmailResolver(session, on, party_ids)
+        self._addresses = {(row.party_id, row.kind): row for row in session.scalars(select(PartyAddress))}
+        self._chosen: dict[int, tuple[Contact, Party]] = {}
+        if contact_ids:
+            rows = session.execute(_select_current_contacts(on).where(Contact.id.in_(contact_ids)))
+            self._chosen = {contact.organisation_id: (contact, person) for contact, person in rows}
+
+    def find_reader(
+        self,
+        party: Party,
+        roles: Sequence[ContactRoleKind] = LETTER_RECIPIENT_ROLES,
+        *,
+        number: str = "",
+        employer: Party | None = None,
+        given_email: str = "",
+        is_email_final: bool = False,
+        is_private: bool = False,
+    ) -> MemberAddressee:
+        """Return the reader and the addresses for any letter, e-mail, label, invoice, receipt or voters' file.
+
+        Args:
+            roles: Contact roles in order of preference. With the invoicing role, a billing address takes precedence.
+            employer: The organisation at which a person is written to.
+            given_email: An address that the person gave for this occasion, such as an event.
+            is_email_final: Write to the person at ``given_email`` or by post, and to nobody else.
+            is_private: Never use a relative's address for an adult.
+        """
+        place = employer or party
+        postal = self._addresses.get((place.id, AddressKind.POSTAL))
+        if ContactRoleKind.INVOICING in roles:
+            postal = self._addresses.get((place.id, AddressKind.BILLING), postal)
+        if is_email_final:
+            person = party if party.kind is PartyKind.PERSON else None
+            return _build_addressee(party, person, number, given_email, postal, self._home, employer)
+        if party.kind is PartyKind.ORGANISATION:
+            contact, email, contact_id = self._find_contact(party, roles)
+            reader = _build_addressee(party, contact, number, given_email or email, postal, self._home, employer)
+            return replace(reader, contact_id=contact_id) if contact_id else reader
+        if employer and self._emails.has_left_address(party.id, given_email, employer.id):
+            given_email = ""
+        email = given_email or self._emails.get_person_email(party.id, party.email, employer.id if employer else None)
+        reader = _build_addressee(party, party, number, email, postal, self._home, employer)
+        if employer:
+            return reader
+        routed = self._families.route(reader)
+        is_child = routed.family is not None and routed.family.children
+        return reader if is_private and not is_child else routed
+
+    def _find_contact(
+        self, party: Party, roles: Sequence[ContactRoleKind]
+    ) -> tuple[ContactInfo | None, str, int | None]:
+        """Return (the person addressed at an organisation, the e-mail address, the contact's id if it was chosen)."""
+        if party.id in self._chosen:
+            contact, person = self._chosen[party.id]
+            info = copy_fields(ContactInfo, person, person_id=person.id, role=roles[0], function=contact.function)
+            return info, contact.email or person.email, contact.id
+        people = [
+            one for one in self._role_holders.get(party.id, ()) if self._emails.is_contact(one.person_id, party.id)
+        ]
+        holder = find_contact_by_role(people, *roles) or next(iter(people), None)
+        return holder, self._emails.get_organisation_email(party.id, party.email, roles), None
+
+    @cached_property
+    def _families(self) -> FamilyDirectory:
+        return FamilyDirectory(self._session, self._on)
 
 
 def load_addressees(
@@ -136,52 +240,14 @@ def load_addressees(
         is_private: Write to each adult alone, and never at a relative's address.
         with_non_members: Also load those of ``party_ids`` who never were members; they have no number.
     """
-    people, emails = load_role_holders(session, on, party_ids), MemberEmailResolver(session, on, party_ids)
-    chosen = {}
-    for contact, person in (
-        session.execute(_select_current_contacts(on).where(Contact.id.in_(contact_ids))) if contact_ids else ()
-    ):
-        people[contact.organisation_id] = (copy_fields(ContactInfo, person, role=roles[0], function=contact.function),)
-        chosen[contact.organisation_id] = contact.id, contact.email or person.email
-    kinds = (AddressKind.POSTAL, *((AddressKind.BILLING,) if ContactRoleKind.INVOICING in roles else ()))
-    postal = {
-        address.party_id: address
-        for kind in kinds
-        for address in session.scalars(select(PartyAddress).where(PartyAddress.kind == kind))
-    }
-    home = _load_home_country(session)
+    book = AddressBook(session, on, party_ids, contact_ids=contact_ids)
     query = select_current_memberships(Party, Membership.number).join(Party, Party.id == Membership.party_id)
     if party_ids is not None:
         query = query.where(Party.id.in_(party_ids))
     parties: list[tuple[Party, str]] = [(party, number) for party, number in session.execute(query)]
     if with_non_members and (other_ids := set(party_ids or ()) - {party.id for party, _number in parties}):
         parties += ((party, "") for party in session.scalars(select(Party).where(Party.id.in_(other_ids))))
-    addressees = {
-        party.id: build_addressee(
-            party,
-            number=number,
-            email=(
-                chosen[party.id][1]
-                if party.id in chosen
-                else emails.get_organisation_email(party.id, party.email, roles)
-                if party.kind is PartyKind.ORGANISATION
-                else emails.get_person_email(party.id, party.email)
-            ),
-            people=people.get(party.id, ()),
-            postal=postal.get(party.id),
-            home=home,
-            roles=roles,
-        )
-        for party, number in parties
-    }
-    persons = [addressee for addressee in addressees.values() if not addressee.is_organisation]
-    for routed in map(FamilyDirectory(session, on).route, persons) if persons else ():
-        if not is_private or (routed.family is not None and routed.family.children):
-            addressees[routed.party_id] = routed
-    return addressees | {
-        party_id: replace(addressees[party_id], contact_id=chosen[party_id][0])
-        for party_id in chosen.keys() & addressees
-    }
+    return {party.id: book.find_reader(party, roles, number=number, is_private=is_private) for party, number in parties}
 
 
 def _load_home_country(session: Session) -> str:
@@ -201,10 +267,11 @@ class _Relative(NamedTuple):
     email: str
     address: PostalAddress
     street_lines: tuple[str, ...]
+    second_email: str
 
 
 class FamilyDirectory:
-    """Decide, for every kind of mail, who reads a person's mail on a date and at which address (decision 068)."""
+    """Apply the rules of households and guardians for ``AddressBook``."""
 
     def __init__(self, session: Session, on: date) -> None:
         self._on, self._home = on, _load_home_country(session)
@@ -232,19 +299,20 @@ class FamilyDirectory:
                 _find_first_usable((party.email,)),
                 address,
                 () if find_address_error(address) else format_address_lines(replace(address, name=""), self._home),
+                _find_first_usable((str(party.extra.get(SECOND_EMAIL.name) or ""),)),
             )
-        self._adults_by_household: defaultdict[int, list[_Relative]] = defaultdict(list)
+        self._by_household: defaultdict[int, list[_Relative]] = defaultdict(list)
+        self._wards: defaultdict[int, list[_Relative]] = defaultdict(list)
         for party_id, relative in self._living.items():
-            if party_id in self._household_ids and not relative.is_archived and not self._is_child(relative):
-                self._adults_by_household[self._household_ids[party_id]].append(relative)
+            if relative.is_archived:
+                continue
+            if party_id in self._household_ids:
+                self._by_household[self._household_ids[party_id]].append(relative)
+            if party_id in self._guardian_ids and self._is_child(relative):
+                self._wards[self._guardian_ids[party_id]].append(relative)
 
     def route(self, addressee: MemberAddressee) -> MemberAddressee:
-        """Return the addressee with its ``family``, and with a relative's addresses where they apply.
-
-        An organisation, and a person who is written to at one, is returned unchanged.
-        """
-        if addressee.is_organisation or addressee.representative:
-            return addressee
+        """Return a person's addressee with its ``family``, and with a relative's addresses where they apply."""
         person = NamedPerson(addressee.party_id, addressee.civility, addressee.first_name, addressee.last_name)
         own = self._living.get(person.party_id)
         if own is None:
@@ -256,13 +324,14 @@ class FamilyDirectory:
         head = (readers or [own])[0]
         channel = head.channel if own.channel is Channel.EMAIL else own.channel
         mailbox, home = _find_mailbox(sources), next((one for one in (*sources, own) if one.street_lines), own)
-        head_id = head.person.party_id
+        head_id = (readers or self._list_guardians_with(own) or [own])[0].person.party_id
         family = FamilyMail(
             home_key=self._household_ids.get(head_id, -head_id),
             members=(own.person,),
             adults=sort_persons(reader.person for reader in readers),
             street_lines=home.street_lines,
             mailbox_owner_id=None if mailbox is None or mailbox is own else mailbox.person.party_id,
+            second_parent_email=own.second_email if self._is_child(own) else "",
         )
         channel = Channel.PAPER if channel is Channel.EMAIL and mailbox is None else channel
         is_unchanged = family.is_for_one_adult and home is own
@@ -288,18 +357,30 @@ class FamilyDirectory:
         if not self._is_child(own):
             has_no_address = not own.email and not own.street_lines
             return [own], [own, *self._list_adults_with(own), *([guardian] if guardian and has_no_address else [])]
-        if guardian is not None:
-            return [guardian], [guardian, *self._list_adults_with(guardian)]
         adults = self._list_adults_with(own)
+        children = [one for one in self._list_housemates(own) if self._is_child(one)]
+        if guardian is not None:
+            wards = self._wards.get(guardian.person.party_id, ())
+            return [guardian], [guardian, own, *self._list_adults_with(guardian), *adults, *wards, *children]
         parents = [adult for adult in adults if _may_be_parent(adult.born_on, own.born_on)] or adults
         # A list often gives a child the e-mail address of the parent to write to.
         parents.sort(key=lambda parent: (not parent.email, parent.email.casefold() != own.email.casefold()))
-        return parents, [*parents, *adults] or [own]
+        owners = [parent for parent in parents if own.email and parent.email.casefold() == own.email.casefold()]
+        return parents, [*owners, own, *parents, *adults, *self._list_guardians_with(own), *children]
+
+    def _list_housemates(self, relative: _Relative) -> list[_Relative]:
+        household = self._by_household.get(self._household_ids.get(relative.person.party_id, 0), ())
+        return [one for one in household if one.person != relative.person]
 
     def _list_adults_with(self, relative: _Relative) -> list[_Relative]:
         """List the other adults of a person's household."""
-        adults = self._adults_by_household.get(self._household_ids.get(relative.person.party_id, 0), ())
-        return [adult for adult in adults if adult.person != relative.person]
+        return [one for one in self._list_housemates(relative) if not self._is_child(one)]
+
+    def _list_guardians_with(self, relative: _Relative) -> list[_Relative]:
+        """List the guardians of the other children of a person's household."""
+        children = filter(self._is_child, self._list_housemates(relative))
+        guardian_ids = (self._guardian_ids.get(child.person.party_id, 0) for child in children)
+        return [self._living[id_] for id_ in guardian_ids if id_ in self._living]
 
     def _is_child(self, relative: _Relative) -> bool:
         if relative.person.party_id in self._guardian_ids:
@@ -323,30 +404,31 @@ def find_contact_ids_by_name(session: Session, on: date, names: Mapping[int, str
     return [contact.id for contact, person in rows if person.name == names[contact.organisation_id]]
 
 
+def load_contact_emails(session: Session, organisation_id: int, on: date) -> dict[int, str]:
+    """Load the lower-case e-mail address of each contact who has not left an organisation by a date, by person id."""
+    rows = session.execute(_select_current_contacts(on).where(Contact.organisation_id == organisation_id))
+    return {person.id: (contact.email or person.email).casefold() for contact, person in rows}
+
+
 def _select_current_contacts(on: date) -> Select[Contact, Party]:
     query = select(Contact, Party).join(Party, Party.id == Contact.person_id)
-    return query.where(Contact.until.is_(None) | (Contact.until >= on))
+    return query.where(Contact.until.is_(None) | (Contact.until >= on), Party.id.not_in(select_deceased_ids()))
 
 
-def build_addressee(
+def _build_addressee(
     party: Party,
-    *,
+    person: ContactInfo | Party | None,
     number: str,
     email: str,
-    people: Sequence[ContactInfo],
     postal: PartyAddress | None,
     home: str,
-    organisation: Party | None = None,
-    roles: Sequence[ContactRoleKind] = LETTER_RECIPIENT_ROLES,
+    organisation: Party | None,
 ) -> MemberAddressee:
     """Build the addressee of one member. A person representing ``organisation`` is written to at its address.
 
     ``home`` is the association's country code.
     """
     is_organisation = party.kind is PartyKind.ORGANISATION
-    person: ContactInfo | Party | None = party
-    if is_organisation:
-        person = find_contact_by_role(people, *roles) or (people[0] if people else None)
     civility, first_name, last_name = (person.civility, person.first_name, person.last_name) if person else ("",) * 3
     address = _build_address(organisation or party, postal, format_polite_name(civility, first_name, last_name))
     error = find_address_error(address)
@@ -379,9 +461,10 @@ def load_role_holders(
     if organisation_ids is not None:
         query = query.where(Contact.organisation_id.in_(organisation_ids))
     by_organisation: dict[int, list[ContactInfo]] = {}
-    for organisation_id, role, name, civility, first_name, last_name, function in session.execute(query):
+    for organisation_id, person_id, role, name, civility, first_name, last_name, function in session.execute(query):
         by_organisation.setdefault(organisation_id, []).append(
             ContactInfo(
+                person_id=person_id,
                 role=role,
                 name=name,
                 civility=civility,
@@ -430,6 +513,7 @@ def _select_role_holders(on: date) -> Query:
     return (
         select(
             Contact.organisation_id,
+            Contact.person_id,
             ContactRole.role,
             Party.name,
             Party.civility,

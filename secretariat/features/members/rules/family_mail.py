@@ -28,6 +28,7 @@ class FamilyMail:
         adults: The persons addressed and greeted; empty for a minor of whom no adult is known.
         street_lines: The postal address below the name; empty if there is no usable one.
         mailbox_owner_id: The relative whose e-mail address is used, if any.
+        second_parent_email: Where a copy of a child's news and convocations goes, if anywhere.
     """
 
     home_key: int
@@ -35,6 +36,7 @@ class FamilyMail:
     adults: tuple[NamedPerson, ...]
     street_lines: tuple[str, ...] = ()
     mailbox_owner_id: int | None = None
+    second_parent_email: str = ""
 
     @property
     def is_for_one_adult(self) -> bool:

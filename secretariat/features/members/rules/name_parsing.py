@@ -104,6 +104,17 @@ def is_titled_person_name(text: str) -> bool:
     return bool(civility) and (" " in civility or any(map(is_first_name, parts))) and not is_organisation_name(text)
 
 
+_GENERAL_MAILBOX = re.compile(
+    "accueil|admin|administration|bonjour|bureau|commercial|communication|compta|comptabilite|contact|direction"
+    "|facturation|factures?|hello|infos?|mairie|presidence|presidente?|rh|secretariat"
+)
+
+
+def is_general_email(email: str) -> bool:
+    """Return whether an address belongs to an office, as « contact@… » does, and so outlasts whoever reads it."""
+    return any(map(_GENERAL_MAILBOX.fullmatch, split_words(email.partition("@")[0])))
+
+
 def is_personal_email(email: str, first_name: str, last_name: str) -> bool:
     """Return whether an address is made of a person's family name, first name or initials, as « jd@… » is."""
     first, last = split_words(first_name), split_words(last_name)

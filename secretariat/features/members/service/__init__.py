@@ -34,6 +34,7 @@ from secretariat.features.members.mutations.edit_member import (
     set_headcount,
     toggle_party_kind,
 )
+from secretariat.features.members.mutations.household_moves import get_home_address, move_household
 from secretariat.features.members.mutations.households import group_into_household, remove_from_household, set_guardian
 from secretariat.features.members.queries.addressees import load_active_member_ids, load_addressees, load_payer_rows
 from secretariat.features.members.queries.dues_options import load_current_discounts, load_taken_activities
@@ -95,7 +96,7 @@ class MembersService(
     def addressees(self, party_ids: Sequence[int]) -> dict[int, MemberAddressee]:
         """Return the name and addresses to which each of these members' mail goes today, by party id."""
         with self._store.read() as unit:
-            return load_addressees(unit.session, self._today(unit), party_ids=party_ids)
+            return load_addressees(unit.session, self._today(unit), party_ids=party_ids, with_non_members=True)
 
     def taken_activities(self) -> dict[int, str]:
         """Return the names by id of the activities that are on a record."""
@@ -159,11 +160,14 @@ class MembersService(
         Raises ``NumberTakenError``, or ``UserError`` if the record changed meanwhile.
         """
         with self._store.write(N_("Member {name} changed"), name="") as unit:
+            old_address = get_home_address(unit.get(Party, command.party_id))
             party = edit_party(unit, command)
             if not isinstance(command.housemate_id, Unchanged):
                 _move_to_household(unit, party.id, command.housemate_id)
             if not isinstance(command.guardian, Unchanged):
                 set_guardian(unit, party.id, command.guardian)
+            if party.kind is PartyKind.PERSON:
+                move_household(unit, party, old_address, self._today(unit))
             if headcount is not None:
                 set_headcount(unit, party.id, headcount.count, headcount.counted_on)
             for add_tasks in ADD_TASKS.all() if tasks else ():

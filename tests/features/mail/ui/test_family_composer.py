@@ -90,3 +90,17 @@ def test_persons_are_offered_no_merge_field_of_a_company(opened: MainWindow, han
     labels = {row.text for row in composer.editing.editor.fields.rows}
     assert "Bonjour Prénom," in labels
     assert "SIRET" not in labels
+
+
+def test_copy_to_the_second_parent_can_be_declined(opened: MainWindow, hands: SimulatedUser) -> None:
+    app = opened.context.opened
+    born_on = date(app.today.year - 9, 1, 1)
+    child = add_person(
+        app, "Maël Roux", born_on=born_on, email="a@example.org", extra={"second_email": "b@example.org"}
+    )
+    composer = compose(opened, hands, WriteToMembersRoute((child,)))
+    opened.resize(1366, 768)
+    hands.wait(300)
+    assert composer.options.parent_copies.isVisible()
+    composer.options.parent_copies.click()
+    assert not composer.wants_parent_copies()

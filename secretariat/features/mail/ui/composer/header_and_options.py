@@ -118,6 +118,9 @@ class ComposerOptionsPanel(QFrame):
         self._channels_row.hide()
         self.all_on_paper = QCheckBox(_("Print everything on paper"))
         self.all_on_paper.hide()
+        self.parent_copies = QCheckBox(_("Send a copy to the second parent"))
+        self.parent_copies.setChecked(True)
+        self.parent_copies.hide()
         self.files = SectionTitle(_("Attachments"), link=_("Attach"), on_link=self.attach_requested.emit, icon="plus")
         self._boxes: dict[str, QCheckBox] = {}
         self._enclosures = column(spacing=6)
@@ -139,6 +142,7 @@ class ComposerOptionsPanel(QFrame):
             self._signers,
             self._channels_row,
             self.all_on_paper,
+            self.parent_copies,
             divider_line(),
             self.files,
             self._enclosures,
@@ -292,6 +296,7 @@ class ComposerOptionsPanel(QFrame):
                 set_shown(link, not is_read_only)
         for box in (self.kinds, self.senders, self.signers, self.channels, self.all_on_paper, *self._boxes.values()):
             box.setEnabled(not is_read_only)
+        self.parent_copies.setEnabled(not is_read_only)
 
 
 def _lacks_street(lines: Sequence[str]) -> bool:

@@ -361,6 +361,8 @@ class MailComposerPage(BaseComposerPage):
         )
         by_default = (recipient.addressee.channel is Channel.EMAIL for recipient in chosen)
         self.options.all_on_paper.setVisible(sole_recipient is None and any(by_default))
+        emailed = [recipient.addressee for recipient in chosen if self.recipients.gets_email(recipient)]
+        self.options.parent_copies.setVisible(bool(text.list_parent_copies(emailed)))
         self.options.all_on_paper.setChecked(not any(map(self.recipients.gets_email, chosen)))
         if not self.editing.is_open:
             self.header.show_status(*text.format_status([recipient.addressee for recipient in chosen]))
@@ -386,6 +388,9 @@ class MailComposerPage(BaseComposerPage):
 
     def _has_single_recipient(self) -> bool:
         return len(self.recipients.all) == 1 and is_single_recipient_route(self.route) and not self._is_list_requested
+
+    def wants_parent_copies(self) -> bool:
+        return self.options.parent_copies.isChecked()
 
     def build_preview_request(self, text: Correspondence, reader: ComposerRecipient) -> MailPreviewRequest:
         """Build the preview request; while editing, show the whole page, unless the text is e-mail only."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
 
@@ -421,6 +421,10 @@ class BaseComposerPage(Page):
             self.message.versions.set_current(self.validation.versions.get(reader.id, ""))
         self.message.show_preview(self.build_preview_request(text, reader))
 
+    def wants_parent_copies(self) -> bool:
+        """Return whether second parents get their copy of news."""
+        return True
+
     def build_preview_request(self, text: Correspondence, reader: ComposerRecipient) -> MailPreviewRequest:
         """Build the request to preview a recipient's message with the selected channels and enclosures."""
         by_email = self.recipients.gets_email(reader)
@@ -541,10 +545,12 @@ class ComposerSendActions(QObject):
             else None
         )
 
+        with_copies = page.wants_parent_copies()
+
         def work(progress: Progress) -> tuple[list[Path], int, bytes]:
             mailing_id = queue_mailing(
                 app,
-                text,
+                replace(text, with_parent_copies=with_copies),
                 channels_by_party,
                 enclosures=keys,
                 sender=sender,

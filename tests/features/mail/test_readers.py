@@ -1,0 +1,150 @@
+"""Test who reads a member's mail: a child's relatives, a household that moves, a company whose contact leaves."""
+
+from dataclasses import replace
+from datetime import date, timedelta
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.core.questions import answering
+from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.members.commands import (
+    AddContact,
+    AddMember,
+    ChangeState,
+    EditMember,
+    NewContact,
+    NewGuardian,
+)
+from secretariat.features.members.rules import Channel, ContactRoleKind, State
+from secretariat.features.merge.commands import ChangeFirm, RecordDeath
+from secretariat.features.newsletter.service import NewsletterService
+from tests.helpers.club import create_club
+from tests.helpers.families import SENDER, add_families, add_person, send_emails, write_to
+
+MOTHER = "mere@example.org"
+FATHER = "pere@example.org"
+CYRIL = "cyril@cirrus.example"
+CHLOE = "chloe@cirrus.example"
+LONG_AGO = date(2020, 1, 1)
+
+
+@pytest.fixture(autouse=True)
+def club(app: Application) -> None:
+    create_club(app)
+
+
+@pytest.fixture
+def child(app: Application) -> int:
+    party_id = add_person(app, "Maël Roux", born_on=LONG_AGO, email=MOTHER, extra={"second_email": FATHER})
+    app.members.set_guardian(party_id, NewGuardian(first_name="Isabelle", last_name="Roux"))
+    return party_id
+
+
+def find_email(app: Application, party_id: int) -> str:
+    return app.members.addressees([party_id])[party_id].email
+
+
+def add_firm(app: Application, email: str = CYRIL, since: date = LONG_AGO) -> tuple[int, int]:
+    """Return the ids of a firm and of its representative, who have the same e-mail address."""
+    firm = app.members.add_member(AddMember(category_id=app.members.categories()[0].id, name="Cirrus", email=email))
+    cyril = NewContact(last_name="Abadie", email=email, since=since, roles=(ContactRoleKind.REPRESENTATIVE,))
+    return firm, app.members.add_contact(AddContact(organisation_id=firm, contact=cyril))
+
+
+def test_child_and_sister_use_the_childs_address_if_the_guardian_has_none(app: Application, child: int) -> None:
+    sister = add_person(app, "Zoé Roux", born_on=LONG_AGO, housemate_id=child)
+    assert [find_email(app, child), find_email(app, sister)] == [MOTHER, MOTHER]
+
+
+def test_second_parent_gets_news_without_personal_documents(app: Application, child: int) -> None:
+    write_to(app, [child])
+    original, copy = send_emails(app)
+    assert (original.address, len(original.files)) == (MOTHER, 1)
+    assert (copy.address, copy.files) == (FATHER, ())
+    assert "Maël Roux" in copy.text
+    assert "Isabelle" not in copy.text
+
+
+def test_second_parent_gets_no_reminder_and_no_copy_that_was_declined(app: Application, child: int) -> None:
+    declined = replace(app.member_letters.build_letters([child]), with_parent_copies=False)
+    for text in (app.dues_letters.prepare_reminders(), declined):
+        queue_mailing(app, text, {child: (Channel.EMAIL,)}, enclosures=(), sender=SENDER, held_s=0)
+        assert [email.address for email in send_emails(app)] == [MOTHER]
+
+
+def test_second_parent_unsubscribes_alone(app: Application, child: int) -> None:
+    write_to(app, [child])
+    newsletter = app.service(NewsletterService)
+    assert newsletter.letters().list_parent_copies(newsletter.letters().addressees)
+    newsletter.process_unsubscribe_reply(f"From: {FATHER}\nSubject: Ne plus recevoir la lettre\n\n".encode())
+    letters = newsletter.letters()
+    assert [addressee.email for addressee in letters.addressees] == [MOTHER]
+    assert letters.list_parent_copies(letters.addressees) == []
+
+
+def test_queued_copy_is_withdrawn_with_the_second_address(app: Application, child: int) -> None:
+    write_to(app, [child])
+    app.members.edit_member(EditMember(party_id=child, version=None, extra={}))
+    assert [email.address for email in send_emails(app)] == [MOTHER]
+
+
+@pytest.mark.parametrize("moves_alone", [False, True])
+def test_new_address_asks_whether_the_household_moves(app: Application, moves_alone: bool) -> None:
+    families = add_families(app)
+    with answering(lambda _question: moves_alone):
+        app.members.edit_member(EditMember(party_id=families.monique, version=None, street="9 quai Neuf"))
+    readers = app.members.addressees([families.monique, families.jean_pierre])
+    assert readers[families.jean_pierre].address.street == ("7 rue des Lilas" if moves_alone else "9 quai Neuf")
+    assert len({reader.family.home_key for reader in readers.values() if reader.family}) == 1 + moves_alone
+
+
+@pytest.mark.parametrize("is_new", [False, True])
+@pytest.mark.parametrize("how", ["removed", "died", "moved"])
+def test_nothing_more_goes_to_a_contact_who_left(app: Application, how: str, is_new: bool) -> None:
+    firm, contact = add_firm(app, since=app.today if is_new else LONG_AGO)
+    app.members.add_contact(AddContact(organisation_id=firm, contact=NewContact(last_name="Poupard", email=CHLOE)))
+    write_to(app, [firm])
+    if how == "removed":
+        app.members.remove_contact(contact)
+    elif how == "died":
+        app.merge.record_death(RecordDeath(contact_id=contact, died_on=app.today))
+    else:
+        other = app.members.add_member(AddMember(category_id=app.members.categories()[0].id, name="Delta"))
+        app.merge.change_firm(ChangeFirm(contact_id=contact, organisation_id=other, since=app.today, email="c@d.fr"))
+    assert send_emails(app) == []
+    assert find_email(app, firm) == CHLOE
+
+
+def test_planned_departure_stops_mail_and_copies_on_its_day(app: Application, clock: FixedClock) -> None:
+    firm, contact = add_firm(app)
+    app.members.remove_contact(contact, app.today + timedelta(days=1))
+    (sent,) = app.outbox.messages(write_to(app, [firm]))
+    assert [email.address for email in send_emails(app)] == [CYRIL]
+    write_to(app, [firm])
+    clock.instant += timedelta(days=1)
+    assert send_emails(app) == []
+    with pytest.raises(UserError):
+        app.outbox.send_copy(sent.id, SENDER)
+
+
+@pytest.mark.parametrize(
+    ("email", "keeps", "expected"), [(CYRIL, False, ""), (CYRIL, True, CYRIL), ("info@c.fr", False, "info@c.fr")]
+)
+def test_last_contact_leaving_asks_about_the_address(app: Application, email: str, keeps: bool, expected: str) -> None:
+    firm, contact = add_firm(app, email)
+    with answering(lambda _question: keeps):
+        app.members.remove_contact(contact)
+    assert find_email(app, firm) == expected
+
+
+def test_contact_who_died_as_a_member_reads_nothing_for_the_firm(app: Application) -> None:
+    cyril = add_person(app, "Cyril Abadie", email=CYRIL)
+    firm = app.members.add_member(AddMember(category_id=app.members.categories()[0].id, name="Cirrus", email=CYRIL))
+    contact = NewContact(person_id=cyril, last_name="Abadie", roles=(ContactRoleKind.REPRESENTATIVE,))
+    app.members.add_contact(AddContact(organisation_id=firm, contact=contact))
+    app.members.change_state(ChangeState(party_id=cyril, state=State.DECEASED, since=app.today))
+    reader = app.members.addressees([firm])[firm]
+    assert (reader.email, reader.representative) == ("", "")
