@@ -16,7 +16,7 @@ from secretariat.db.engines_and_file_checks import is_server
 from secretariat.db.errors import ReadOnlyError
 from secretariat.db.file_encryption import confirm_file_protection
 from secretariat.db.key_history import remember_file_key
-from secretariat.db.shared_folder import SharedFolder, find_link
+from secretariat.db.shared_folder import SharedFolder, find_link, list_links
 from secretariat.db.store import Store
 from secretariat.features.meetings.minute_book.queries import record_latest_fingerprint
 from secretariat.features.members.mutations.membership_states import apply_scheduled_states
@@ -60,6 +60,7 @@ def open_association(
         if shared is not None:
             shared.close()
         raise
+    store.is_shared = any(link.local_file == store.target for link in list_links())
     application = _build_application(store, settings)
     if shared is not None:
         application.follow_shared_folder(shared)
@@ -77,6 +78,7 @@ def open_association(
         is_behind = store.was_copy or (shared is not None and shared.link.has_diverged)
         if is_behind or other_files is not None:
             application.outbox.mark_queued_uncertain(except_own=not (is_behind or other_files))
+        application.recover_sent_mail()
         if shared is not None:
             shared.update_link(has_diverged=False)
         application.mail_accounts.adopt_workstation_accounts()

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import sqlite3
 from collections.abc import Callable, Collection, Sequence
+from contextlib import suppress
 from datetime import date
 from functools import cached_property, partial
 from pathlib import Path
@@ -21,6 +23,7 @@ from secretariat.db.change_journal import HistoryRow, load_journal_history
 from secretariat.db.errors import ReadOnlyError
 from secretariat.db.idempotency import make_idempotent
 from secretariat.db.journal_actions import RESTORED_MESSAGE
+from secretariat.db.kept_versions import list_version_files
 from secretariat.db.shared_folder import NotPublishedError, SharedFolder
 from secretariat.db.store import Store
 from secretariat.db.undo import UndoLog
@@ -341,6 +344,14 @@ class Application:
         from secretariat.features.mail.sender import MailSender
 
         return MailSender(self.outbox, lambda: self.accounts(), self.clock)
+
+    def recover_sent_mail(self) -> None:
+        """Record the mail that left from the other versions kept on this computer, unless the file is read-only."""
+        file = self.store.file
+        if file is not None and not self.store.is_read_only:
+            with suppress(sqlite3.Error):  # the store reports a damaged file
+                for version in list_version_files(file):
+                    self.outbox.recover_sent_mail(version)
 
     def deliver(self, progress: Progress | None = None) -> DeliveryResult:
         """Send the e-mails that are due from this workstation; cancelling stops after the current message."""

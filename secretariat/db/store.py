@@ -102,6 +102,7 @@ class Store:
         self.has_written = False
         self.is_altered = False  # damaged, or written to by another program
         self.was_copy = False  # an unused backup until now, so it lacks all changes made after it
+        self.is_shared = False  # through a folder, now or formerly: other computers have a file of their own
         self._last_seen = 0
         self._seen_entry_ids: set[int] = set()
         self._own_entry_ids: set[int] = set()  # journal entries written by this window

@@ -37,7 +37,7 @@ from secretariat.features.ledger.commands import (
 from secretariat.features.ledger.models import ConversionNote
 from secretariat.features.ledger.rules import CategoryKey, CategoryKind, PaymentMethod
 from secretariat.features.mail.models import Message
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules import HoldReason, MessageState
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
@@ -155,7 +155,11 @@ def test_mail_that_waits(app: Application) -> None:
     with app.store.read() as unit:
         message_id = unit.session.scalars(select(Message.id).filter_by(state=MessageState.LATER)).one()
     app.outbox.stop_retrying(message_id)
-    mail_sample.queue_messages(app, email)
+    mailing_id = mail_sample.queue_messages(app, email)
+    claimed = app.outbox.claim_next_email(mail_sample.USER)
+    assert claimed is not None
+    app.outbox.requeue(claimed.number, reply=HoldReason.DATE)
+    app.outbox.release(mailing_id)
     app.outbox.mark_queued_uncertain(except_own=False)
     app.outbox.save_mailbox_position("INBOX", 12)
     mailing_id = mail_sample.queue_messages(app, replace(email, channel=Channel.REGISTERED))

@@ -1,4 +1,4 @@
-"""Define the mailing commands: mail list, show, send, post, again, forget, report, refusals, account."""
+"""Define the mailing commands: mail list, show, send, release, post, again, forget, report, refusals, account."""
 
 from __future__ import annotations
 
@@ -56,7 +56,9 @@ def add_commands(commands: Any) -> None:
     resend_parser.add_argument("--dry-run", action="store_true", help=_("list the recipients without sending anything"))
     resend_parser.add_argument("--letters", default="", metavar="TARGET.pdf", help=_("print the letters to post"))
     forget_parser = add_command(mail, "forget", forget_refusals, _("dismiss the bounces of a mailing"))
-    for parser in (show_parser, post_parser, resend_parser, forget_parser):
+    release_parser = add_command(mail, "release", release_mailing, _("let this computer send e-mails that are held"))
+    release_parser.add_argument("--yes", action="store_true", help=_("accept the risk that the command describes"))
+    for parser in (show_parser, release_parser, post_parser, resend_parser, forget_parser):
         parser.add_argument("mailing", metavar=_("NUMBER"), type=parse_positive_int)
     report = add_command(mail, "report", read_report, _("read a bounce or a request to unsubscribe"))
     report.add_argument("file", metavar="REPORT.eml")
@@ -143,7 +145,9 @@ def send_queued_mail(context: CommandContext, arguments: Any) -> None:
     """
     app = context.app
     if arguments.dry_run:
-        waiting = [row for row in app.outbox.mailings() if row.emails.get(MessageState.WAITING) and not row.is_paused]
+        _echo_holds(app)
+        active = [row for row in app.outbox.mailings() if not (row.is_paused or row.hold)]
+        waiting = [row for row in active if row.emails.get(MessageState.WAITING)]
         if arguments.json:
             echo_json([{"id": row.id, "waiting": row.emails[MessageState.WAITING]} for row in waiting])
             return
@@ -168,6 +172,7 @@ def send_queued_mail(context: CommandContext, arguments: Any) -> None:
         for email in result.undelivered:
             reason = email.reply or _("Connection lost while sending")
             echo(_("{name}: {reason}", name=f"{email.name} <{email.address}>", reason=reason))
+    _echo_holds(app)
     if result.halt is SendingHaltReason.SIGN_IN:
         echo_error(_("To sign in with Microsoft again, run “mail account {address}”.", address=result.halt_detail))
     if result.halt is not None:
@@ -177,6 +182,25 @@ def send_queued_mail(context: CommandContext, arguments: Any) -> None:
         )
     if result.undelivered:
         raise InfrastructureError(N_("E-mails that the server did not accept: {count}."), count=len(result.undelivered))
+
+
+def _echo_holds(app: Application) -> None:
+    for row in app.outbox.mailings():
+        if row.hold is not None:
+            echo_error(_("{name}: {reason}", name=row.title, reason=_(row.hold.label)))
+            echo_error(_("To send them from this computer, run “mail release {number}”.", number=str(row.id)))
+
+
+def release_mailing(context: CommandContext, arguments: Any) -> None:
+    """Tell the risk of sending a mailing's held e-mails and, with ``--yes``, queue them on this computer."""
+    app = context.app
+    if hold := app.outbox.mailing(arguments.mailing).hold:
+        echo_error(f"{_(hold.label)}. {hold.format_risk(app.today)}")
+        if not arguments.yes:
+            raise UserError(N_("Add --yes to send them from this computer."))
+    count = app.outbox.release(arguments.mailing)
+    waiting = ngettext("{count} e-mail in the outbox", "{count} e-mails in the outbox", count)
+    echo(_("{waiting}: “mail send” sends what is due.", waiting=waiting))
 
 
 def _ask_passwords(app: Application) -> None:

@@ -24,7 +24,7 @@ def iter_mailing_todos(all_mailings: Sequence[MailingRow], now: datetime) -> Ite
     """
 
     def summarize(*states: MessageState, created_before: datetime = now) -> tuple[int, str, int]:
-        matching = [mailing for mailing in all_mailings if mailing.is_paused or mailing.created_at <= created_before]
+        matching = [row for row in all_mailings if row.is_paused or row.hold or row.created_at <= created_before]
         matching = [mailing for mailing in matching if mailing.count(states)]
         titles = [mailing.title for mailing in matching]
         return (

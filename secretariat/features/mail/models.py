@@ -50,6 +50,7 @@ class Message(Record):
     registered letter. ``number`` is the ``Message-ID``. ``digest`` is the hash of the recipient's personal document and
     ``paper`` its number, if any, such as an invoice number. Each member of a family has a row for their one e-mail or
     envelope: ``addressed_to`` then names the adults, and ``relative_ids`` lists the other parties whom the mail shows.
+    ``seat`` is the workstation that queued the e-mail or took it over; through a shared folder, no other sends it.
     """
 
     __tablename__ = "message"
@@ -75,6 +76,7 @@ class Message(Record):
     returned_on: Mapped[date | None] = mapped_column(default=None)
     return_reason: Mapped[str] = mapped_column(default="")
     replaces_id: Mapped[int | None] = mapped_column(ForeignKey("message.id"), default=None, index=True)
+    seat: Mapped[str] = mapped_column(default="", server_default="")
     addressed_to: Mapped[str] = mapped_column(default="")
     relative_ids: Mapped[list[int] | None] = mapped_column(Json, default=None)
     # A second parent's copy has no party, so that it proves nothing; ``relative_ids`` lists the children.
@@ -130,6 +132,7 @@ PERSONAL_DATA_SPECS = (
             kept_column(Message.number),
             kept_column(Message.digest),
             kept_column(Message.paper),
+            kept_column(Message.seat),
             kept_column(Message.return_reason),
         ),
         whose=(Message.party_id, Message.contact_id),

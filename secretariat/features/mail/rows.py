@@ -11,7 +11,7 @@ from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.text_normalization import sort_name
-from secretariat.features.mail.rules import MessageState, SendingHaltReason
+from secretariat.features.mail.rules import HoldReason, MessageState, SendingHaltReason
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import Channel
 from secretariat.features.members.rules.family_mail import FamilyMail
@@ -266,6 +266,7 @@ class MailingRow:
     letters: Mapping[MessageState, int] = field(default_factory=dict)
     reader: str = ""
     reader_count: int = 0
+    hold: HoldReason | None = None
 
     def count(self, states: Collection[MessageState]) -> int:
         """Count the e-mails and letters in the given states."""

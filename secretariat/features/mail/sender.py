@@ -48,6 +48,7 @@ if TYPE_CHECKING:
     from secretariat.net.graph_client import GraphConnection
 
 _MAX_ENTRIES = 20_000
+_DISCARDED = b"-"
 _HALTS = {
     MailConnectionFault.UNREACHABLE: (SendingHaltReason.NETWORK, 1),
     MailConnectionFault.PASSWORD: (SendingHaltReason.PASSWORD, 60),
@@ -72,7 +73,12 @@ class SentMailLog:
             if len(lines) > 2 * _MAX_ENTRIES:
                 with write_atomically(self._file) as shorter:
                     shorter.write_bytes(b"".join(lines[-_MAX_ENTRIES:]))
-        self._lines = set(lines)
+        self._lines: set[bytes] = set()
+        for line in lines:
+            if line.startswith(_DISCARDED):
+                self._lines.discard(line.removeprefix(_DISCARDED))
+            else:
+                self._lines.add(line)
         self._stream: BinaryIO | None = None
 
     def close(self) -> None:
@@ -85,10 +91,17 @@ class SentMailLog:
         return _hash_line(message_id) in self._lines
 
     def add(self, message_id: str) -> None:
-        """Record that a server accepted, or may have accepted, the e-mail with this ``Message-ID``."""
+        """Record that the e-mail with this ``Message-ID`` is about to leave."""
+        self._append(_hash_line(message_id))
+
+    def discard(self, message_id: str) -> None:
+        """Record that an e-mail has certainly not left."""
+        self._append(_DISCARDED + _hash_line(message_id))
+
+    def _append(self, line: bytes) -> None:
         with suppress(OSError):
             self._stream = self._stream or self._file.open("ab", buffering=0)
-            self._stream.write(_hash_line(message_id))
+            self._stream.write(line)
 
 
 def _hash_line(message_id: str) -> bytes:
@@ -273,6 +286,8 @@ class _AccountDelivery:
             recipient = to_ascii_address(due.content.address)
         except InvalidMailAddressError:
             content = b""
+        # Logged first: after a crash, a colleague's copy may replace the file that holds the claim.
+        self._sent_log.add(due.number)
         try:
             answer = (
                 connection.send(self._account.address, recipient, content)
@@ -280,10 +295,11 @@ class _AccountDelivery:
                 else SmtpResult(SmtpOutcome.REFUSED, BAD_ADDRESS_REPLY)
             )
         except MailConnectionError as fault:
+            self._sent_log.discard(due.number)
             self._requeue(due.number, fault)
             raise
-        if answer.outcome in (SmtpOutcome.ACCEPTED, SmtpOutcome.UNCERTAIN):
-            self._sent_log.add(due.number)
+        if answer.outcome not in (SmtpOutcome.ACCEPTED, SmtpOutcome.UNCERTAIN):
+            self._sent_log.discard(due.number)
         self._pending_result = due.number, self._judge_answer(due, answer), answer.reply
 
     def _requeue(self, number: str, fault: MailConnectionError) -> None:

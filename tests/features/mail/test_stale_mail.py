@@ -184,7 +184,21 @@ def test_no_convocation_leaves_after_the_day_of_the_meeting(
     _convene(app, prepare(app))
     clock.instant += HELD_ON - date(2027, 6, 1) + timedelta(days=2)
     assert app.deliver().sent == 0
-    assert post.readers == []
+    app.outbox.release(app.outbox.mailings()[0].id)
+    assert app.deliver().sent == 0
+    assert (post.readers, set(app.outbox.mailings()[0].emails)) == ([], {"withdrawn"})
+
+
+def test_a_clock_that_is_days_ahead_drops_no_convocation(app: Application, post: MailServer, clock: FixedClock) -> None:
+    meeting_id = prepare(app)
+    clock.instant += HELD_ON - date(2027, 6, 1) - timedelta(days=2)
+    _convene(app, meeting_id)
+    clock.instant += timedelta(days=4)
+    assert app.deliver().until is None
+    (mailing,) = app.outbox.mailings()
+    assert (mailing.hold, set(mailing.emails)) == ("date", {"waiting"})
+    clock.instant -= timedelta(days=4)
+    assert app.outbox.release(mailing.id) == app.deliver().sent
 
 
 def test_an_address_that_is_corrected_before_an_e_mail_leaves_is_the_one_it_goes_to(

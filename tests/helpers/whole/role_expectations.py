@@ -34,6 +34,7 @@ _PERFORMERS = {
     "invoices/": TREASURER,
     "mail/": BOTH,
     "mail/account_storage:adopt_workstation_accounts": AUTOMATIC,
+    "mail/service/recovery:": AUTOMATIC,
     "mail/service/send_attempts:": AUTOMATIC,
     "meetings/": SECRETARY,
     "meetings/service/agenda_and_documents:remove_document": BOTH,

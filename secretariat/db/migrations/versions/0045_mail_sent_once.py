@@ -13,6 +13,7 @@ down_revision = "0044"
 
 def upgrade() -> None:
     _mark_parent_copies()
+    _add_message_seat()
     _clear_emails_of_former_contacts()
 
 
@@ -43,3 +44,11 @@ def _clear_emails_of_former_contacts() -> None:
             continue
         if not any(map(general.fullmatch, re.split(r"[\W_]", email.partition("@")[0]))):
             execute(sa.text("UPDATE party SET email = '' WHERE id = :id"), {"id": firm_id})
+
+
+def _add_message_seat() -> None:
+    op.add_column("message", sa.Column("seat", sa.String(), nullable=False, server_default=""))
+    op.execute(
+        "UPDATE message SET seat = (SELECT seat FROM mailing WHERE mailing.id = message.mailing_id)"
+        " WHERE state IN ('waiting', 'later')"
+    )

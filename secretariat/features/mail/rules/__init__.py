@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
-from secretariat.core.i18n import N_, TextChoices
+from datetime import date
+
+from secretariat.core.i18n import N_, TextChoices, _
+from secretariat.core.locale_formatting import format_date
 
 
 class MessageState(TextChoices):
@@ -98,6 +101,26 @@ class StaleReason(TextChoices):
     MERGED = "merged", N_("Not sent: this record was merged with another")
     GIVEN_UP = "given_up", N_("Not sent: the rest of the mailing was cancelled")
     KEPT = "kept", N_("Not posted: removed from the mailing")
+
+
+class HoldReason(TextChoices):
+    """Reason why queued e-mails wait until a person releases them."""
+
+    ELSEWHERE = "elsewhere", N_("These e-mails are waiting on another computer")
+    DATE = "date", N_("Check this computer’s date")
+
+    def format_risk(self, today: date) -> str:
+        """Say what a person must know before she releases the e-mails."""
+        if self is HoldReason.ELSEWHERE:
+            return _(
+                "The other computer may have sent them already. Ask your colleague before you send them from here, "
+                "or they may arrive twice."
+            )
+        return _(
+            "These e-mails were prepared on another date, and this computer says it is {date}. If that is right, you "
+            "can send them: those that are out of date will be cancelled.",
+            date=format_date(today),
+        )
 
 
 class ReturnReason(TextChoices):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
@@ -14,15 +15,17 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.signed_qr_codes import CodeStatus
 from secretariat.core.text_normalization import collapse_spaces
-from secretariat.db.unit_of_work import WriteUnit
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.queries import load_code_reader, load_time_zone
 from secretariat.features.mail import queries
+from secretariat.features.mail.holds import load_holds
 from secretariat.features.mail.hookspecs import UNSUBSCRIBE_HANDLERS
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.rows import MailingRow, MessageRow, OutgoingMessage
 from secretariat.features.mail.rules import (
     MANUAL_SEND_STATES,
     NEEDS_REVIEW_STATES,
+    QUEUED_STATES,
     SEND_DELAY_S,
     SENT_STATES,
     MessageState,
@@ -60,14 +63,20 @@ class DeliveryTrackingActions(OutboxBase):
     def mailings(self, search: str = "") -> tuple[MailingRow, ...]:
         """Return the mailings, newest first; ``search`` matches recipients, titles and subjects."""
         with self._store.read() as unit:
-            return queries.load_mailings(unit.session, search)
+            return self._add_holds(unit, queries.load_mailings(unit.session, search))
 
     def mailing(self, mailing_id: int) -> MailingRow:
         """Return one mailing. Raises ``NotFoundError`` if it does not exist or was withdrawn."""
         with self._store.read() as unit:
-            for row in queries.load_mailings(unit.session, mailing_id=mailing_id):
+            for row in self._add_holds(unit, queries.load_mailings(unit.session, mailing_id=mailing_id)):
                 return row
         raise NotFoundError(N_("This mailing does not exist or was cancelled."))
+
+    def _add_holds(self, unit: ReadUnit, rows: tuple[MailingRow, ...]) -> tuple[MailingRow, ...]:
+        if not any(row.count(QUEUED_STATES) for row in rows):
+            return rows
+        holds = load_holds(unit.session, self._store)
+        return tuple(replace(row, hold=holds.get(row.id)) for row in rows)
 
     def messages(self, mailing_id: int) -> tuple[MessageRow, ...]:
         """Return a mailing's messages sorted by recipient; of resent messages, only the latest."""
@@ -346,7 +355,9 @@ def _add_replacement(
     next_at: datetime | None,
 ) -> None:
     row, address = build_message_columns(copy, mailing.sender), copy.address
-    replacement = unit.add(Message(**row, mailing_id=mailing.id, state_at=unit.now, next_at=next_at))
+    replacement = unit.add(
+        Message(**row, mailing_id=mailing.id, state_at=unit.now, next_at=next_at, seat=unit.workstation)
+    )
     if message.number and (shared_number := new_numbers.get((message.number, address))):
         replacement.number = shared_number
     new_numbers[message.number, address] = replacement.number

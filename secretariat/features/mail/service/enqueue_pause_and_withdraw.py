@@ -23,6 +23,7 @@ from secretariat.db.undo import UndoLog
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.holds import IS_HELD, build_hold_parameters
 from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.models import Mailing, Message, MessageFile, StoredMailAccount
 from secretariat.features.mail.queries import (
@@ -37,6 +38,7 @@ from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules import (
     COPY_MAILING_KIND,
     MANUAL_SEND_STATES,
+    QUEUED_STATES,
     UNSENT_STATES,
     MessageState,
     StaleReason,
@@ -121,6 +123,28 @@ class EnqueueActions(OutboxBase):
     def resume(self, mailing_id: int) -> None:
         """Resume sending a paused mailing (« Reprendre »)."""
         self._set_paused(mailing_id, N_("“{title}” resumed"), is_paused=False)
+
+    def release(self, mailing_id: int) -> int:
+        """Let this computer send a mailing's held e-mails, and return their count. Raises ``NothingToSendError``.
+
+        The caller first tells the user the risk, which ``HoldReason`` words.
+        """
+        with self._store.write(N_("Mail sent")) as unit:
+            mailing = unit.get(Mailing, mailing_id)
+            held = select(Message).where(Message.mailing_id == mailing_id, Message.state.in_(QUEUED_STATES), IS_HELD)
+            if not (messages := unit.session.scalars(held.with_for_update(), build_hold_parameters(self._store)).all()):
+                raise NothingToSendError(N_("This mailing has no pending messages."))
+            unit.label(N_("“{title}” resumed"), title=mailing.title)
+            unit.is_undoable = False  # an undo would hand back e-mails that may have left
+            mailing.held_until = unit.now
+            mailing.is_paused = False
+            for message in messages:
+                message.seat = unit.workstation
+                message.state = MessageState.WAITING
+                message.state_at = unit.now
+                message.next_at = None
+                message.reply = ""
+            return len({message.number for message in messages})
 
     def cancel_remaining(self, mailing_id: int) -> None:
         """Permanently withdraw a mailing's unsent e-mails and letters. Raises ``NothingToSendError``."""
@@ -299,7 +323,8 @@ def _build_rows(message: OutgoingMessage, sender: str, reply: str) -> list[dict[
 
 
 def _insert_messages(unit: WriteUnit, mailing_id: int, block: Sequence[tuple[Any, Any, Any]]) -> None:
-    rows = [{**row, "mailing_id": mailing_id, "state_at": unit.now} for group, _files, _fresh in block for row in group]
+    common = {"mailing_id": mailing_id, "state_at": unit.now, "seat": unit.workstation}
+    rows = [row | common for group, _files, _fresh in block for row in group]
     ids = unit.insert_rows(Message, rows)
     store_blob_pieces(
         unit.session, {digest: piece for _own, _parts, new_pieces in block for digest, piece in new_pieces.items()}

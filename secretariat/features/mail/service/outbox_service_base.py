@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from datetime import datetime
 from typing import Any
 
 from sqlalchemy import bindparam, select
@@ -46,10 +47,13 @@ class OutboxBase(BaseService):
         """Mark the unit as done by the program, so that the user is not notified and cannot undo it."""
         unit.workstation, unit.is_undoable = "", False
 
-    def _find_stale_reason(self, unit: ReadUnit, mailing: Mailing, messages: Sequence[Any]) -> StaleReason | None:
-        """Return why the messages of one letter or e-mail must no longer be sent, or None."""
+    def _find_stale_reason(
+        self, unit: ReadUnit, mailing: Mailing, messages: Sequence[Any], at: datetime | None = None
+    ) -> StaleReason | None:
+        """Return why the messages of one letter or e-mail must no longer be sent, now or ``at`` a time, or None."""
         party_ids = [message.party_id or 0 for message in messages]
-        first, now = messages[0], self._store.clock.now()
+        first = messages[0]
+        now = at or self._store.clock.now()
         return find_stale_reason(PendingMessage(unit.session, mailing, party_ids, first.address, now, first.id))
 
     def _notify_if_fully_sent(self, unit: WriteUnit, mailing_id: int) -> None:

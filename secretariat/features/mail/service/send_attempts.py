@@ -21,10 +21,11 @@ from secretariat.db.column_types import UtcDateTime
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail import queries
+from secretariat.features.mail.holds import CLOCK_TOLERANCE, IS_HELD, build_hold_parameters
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.refusal_streak import RefusalStreak, RefusedEmail
 from secretariat.features.mail.rows import ClaimedEmail
-from secretariat.features.mail.rules import QUEUED_STATES, MessageState, StaleReason
+from secretariat.features.mail.rules import QUEUED_STATES, HoldReason, MessageState, StaleReason
 from secretariat.features.mail.rules.smtp import compute_retry_time
 from secretariat.features.mail.service.outbox_service_base import OutboxBase
 from secretariat.net.smtp_replies import RefusalScope, classify_reply
@@ -83,7 +84,7 @@ class SendQueueActions(OutboxBase):
             previous_mailing_id = (
                 self._record_outcome(unit, *previous_outcome) if previous_outcome is not None else None
             )
-            while claimed := _claim(unit, sender):
+            while claimed := _claim(unit, sender, build_hold_parameters(self._store)):
                 message, *others = claimed
                 mailing, _zone, parts_cache = self._load_cached_mailing(unit, message.mailing_id)
                 if previous_mailing_id is not None and previous_mailing_id != mailing.id:
@@ -92,8 +93,18 @@ class SendQueueActions(OutboxBase):
                 if not (stale_reason := self._find_stale_reason(unit, mailing, claimed)):
                     content = queries.load_message_content(unit.session, message, others, parts_cache)
                     return ClaimedEmail(number=number, kind=mailing.kind, content=content)
+                if self._find_stale_reason(unit, mailing, claimed, at=mailing.held_until) is None:
+                    # Only the date makes it stale, and the clock may be wrong.
+                    _change_state(
+                        unit,
+                        number,
+                        {MessageState.SENDING},
+                        MessageState.WAITING,
+                        attempts_delta=-1,
+                        reply=HoldReason.DATE,
+                    )
                 # other members at this address still get the e-mail
-                if stale_reason in (StaleReason.MERGED, StaleReason.DECEASED, StaleReason.CONTACT, StaleReason.LEFT):
+                elif stale_reason in (StaleReason.MERGED, StaleReason.DECEASED, StaleReason.CONTACT, StaleReason.LEFT):
                     ids = [row.id for row in claimed if self._find_stale_reason(unit, mailing, [row]) is stale_reason]
                     withdrawal = {
                         "state": MessageState.WITHDRAWN,
@@ -217,8 +228,9 @@ class SendQueueActions(OutboxBase):
     def mark_interrupted_uncertain(self) -> int:
         """Mark e-mails stuck in sending after a crash or disconnection as uncertain; return their count."""
         with self._store.read() as unit:
-            cutoff = self._store.clock.now() - _SENDING_TIMEOUT
-            is_stuck = (Message.state == MessageState.SENDING, Message.state_at <= cutoff)
+            now = self._store.clock.now()
+            is_recent = (Message.state_at > now - _SENDING_TIMEOUT) & (Message.state_at <= now + CLOCK_TOLERANCE)
+            is_stuck = (Message.state == MessageState.SENDING, ~is_recent)
             numbers = unit.session.scalars(select(Message.number).where(*is_stuck).distinct()).all()
         for number in numbers:
             self.record_outcome(number, MessageState.UNCERTAIN)
@@ -238,18 +250,22 @@ class SendQueueActions(OutboxBase):
             with self._store.write_upkeep("") as unit:
                 for number in numbers:
                     _change_state(unit, number, QUEUED_STATES, MessageState.UNCERTAIN)
+                if self._store.is_shared:  # without a journal entry, the next copy would queue them again
+                    self._mark_automatic(unit)
+                    unit.mark_table_changed(Message)
 
     def find_next_due_time(self, senders: Collection[str]) -> datetime | None:
         """Return when the queue next needs processing for these senders, or None; a past time means now."""
         due_at = func.coalesce(Message.next_at, Mailing.held_until, Mailing.created_at)
         with self._store.read() as unit:
-            due = unit.session.scalar(_select_queued(func.min(due_at)).where(Mailing.sender.in_(senders)))
+            query = _select_queued(func.min(due_at)).where(Mailing.sender.in_(senders), ~IS_HELD)
+            due = unit.session.scalar(query, build_hold_parameters(self._store))
             sent = unit.session.scalar(select(func.min(Message.state_at)).where(Message.state == MessageState.SENDING))
         return min(filter(None, (due, sent and sent + _SENDING_TIMEOUT)), default=None)
 
     def is_sender_account_missing(self, senders: Collection[str]) -> bool:
         """Return whether e-mails queued at this workstation need a sender address not in ``senders``."""
-        conditions = (Mailing.seat == self._store.workstation, Mailing.sender.not_in(senders))
+        conditions = (Message.seat == self._store.workstation, Mailing.sender.not_in(senders))
         with self._store.read() as unit:
             return unit.session.scalar(_select_queued(Message.id).where(*conditions).limit(1)) is not None
 
@@ -278,9 +294,10 @@ def _build_counter_name(mailbox: str) -> str:
     return f"mailbox-{sha256(mailbox.encode()).hexdigest()[:32]}"
 
 
-def _claim(unit: WriteUnit, sender: str) -> list[Any]:
+def _claim(unit: WriteUnit, sender: str, hold_parameters: dict[str, Any]) -> list[Any]:
     """Mark the next due e-mail as sending; return one row per recipient, or none if nothing is due."""
-    execute, parameters = unit.session.connection().execute, {"sender": sender, "now": unit.now}
+    execute = unit.session.connection().execute
+    parameters = {"sender": sender, "now": unit.now, **hold_parameters}
     for query, claim in _CLAIM_STATEMENTS:
         # On a server another workstation may have claimed it first.
         while not (claimed := execute(claim, parameters).all()) and execute(query, parameters).first() is not None:
@@ -334,7 +351,7 @@ def _build_claim_statements(state: MessageState) -> tuple[Select[Any], Update]:
     query = _select_queued(Message.number).where(Message.state == state, Mailing.sender == bindparam("sender"), is_due)
     # Deferred e-mails take turns, so that those refused each time do not hold back the others.
     order = (Message.next_at, Message.id) if state is MessageState.LATER else (Message.id,)
-    query = query.order_by(*order).limit(1).correlate(None)
+    query = query.where(~IS_HELD).order_by(*order).limit(1).correlate(None)
     claim = _UPDATE_MESSAGE.where(_COLUMNS.number == query.scalar_subquery(), _COLUMNS.state == state).values(
         state=MessageState.SENDING, state_at=now, attempts=_COLUMNS.attempts + 1, reply="", next_at=None, sent_on=None
     )

@@ -566,7 +566,9 @@ class MailingPanel(SidePanel):
             )
         if mailing.count(IN_PROGRESS_STATES):  # the card shows one mailing only
             menu.addSeparator()
-            if not mailing.is_paused:
+            if mailing.hold is not None:
+                menu.addAction(_("Send from this computer…"), lambda: actions.release(mailing), needs=Permission.COMMON)
+            elif not mailing.is_paused:
                 menu.addAction(_("Try again now"), lambda: actions.retry_now(mailing.id), needs=Permission.COMMON)
             text, call = (_("Resume"), actions.resume) if mailing.is_paused else (_("Suspend"), actions.pause)
             menu.addAction(text, lambda: call(mailing.id), needs=Permission.COMMON)

@@ -71,6 +71,15 @@ class MailingActions(QObject):
         self._run(lambda app: app.outbox.resume(mailing_id))
 
     @needs(Permission.COMMON)
+    def release(self, mailing: MailingRow) -> None:
+        """Tell the risk, then let this computer send a mailing's held e-mails."""
+        if mailing.hold is None:
+            return
+        risk = mailing.hold.format_risk(self._context.today())
+        if self._context.ask(self._page, _(mailing.hold.label), risk, verb=_("Send from this computer")):
+            self._run(lambda app: app.outbox.release(mailing.id))
+
+    @needs(Permission.COMMON)
     def cancel_remaining(self, mailing: MailingRow) -> None:
         """Cancel a mailing's unsent messages, asking first if letters may already have been posted."""
         letters = mailing.letters.get(MessageState.PRINTED, 0)

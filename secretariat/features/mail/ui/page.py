@@ -48,7 +48,8 @@ _FILTERS = {
 
 def _rank_for_card(row: MailingRow) -> tuple[bool, bool, bool]:
     """Rank first a mailing that is being sent, so that it can be stopped from the card, then drafts."""
-    return not row.count(mailing_text.OUTGOING_STATES), not row.count((MessageState.DRAFTED,)), row.is_paused
+    is_stopped = row.is_paused or row.hold is not None
+    return not row.count(mailing_text.OUTGOING_STATES), not row.count((MessageState.DRAFTED,)), is_stopped
 
 
 class MailPage(Page):
@@ -122,6 +123,7 @@ class MailPage(Page):
         card, actions = self.card, self.record_actions
         card.pause_requested.connect(actions.pause)
         card.resume_requested.connect(actions.resume)
+        card.release_requested.connect(actions.release)
         card.retry_requested.connect(actions.retry_now)
         card.cancel_requested.connect(actions.cancel_remaining)
         card.mark_sent_requested.connect(actions.mark_sent)

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.features.mail.rows import MailingRow
-from secretariat.features.mail.rules import IN_PROGRESS_STATES, SENT_STATES, MessageState, SendingHaltReason
+from secretariat.features.mail.rules import IN_PROGRESS_STATES, SENT_STATES, HoldReason, MessageState, SendingHaltReason
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.ui.badge_and_gauge_painting import BarPart
@@ -65,6 +65,7 @@ class SendingProgressCard(CardPanel):
     pause_requested = Signal(int)
     resume_requested = Signal(int)
     retry_requested = Signal(int)
+    release_requested = Signal(object)
     cancel_requested = Signal(object)
     mark_sent_requested = Signal(int)
     mark_some_sent_requested = Signal(int)
@@ -104,6 +105,13 @@ class SendingProgressCard(CardPanel):
             needs=Permission.COMMON,
         )
         self.strip.add_action(self.retry_button)
+        self.release_button = button(
+            _("Send from this computer…"),
+            on=lambda: self.release_requested.emit(self._row),
+            compact=True,
+            needs=Permission.COMMON,
+        )
+        self.strip.add_action(self.release_button)
         self.add(
             row(self.title, self.pill, None, self.cancel_button, self.pause_button, self.sent, spacing=10),
             self.bar,
@@ -135,16 +143,19 @@ class SendingProgressCard(CardPanel):
             return
         now = self._mail_sender.now()
         delay = mailing.held_until - now if mailing.held_until is not None else timedelta()
-        is_held = delay > timedelta() and not mailing.is_paused
+        is_held = delay > timedelta() and not (mailing.is_paused or mailing.hold)
         (self._countdown_timer.start if is_held else self._countdown_timer.stop)()
         self.title.setText(mailing.title)
         is_mine = mailing.seat == self._workstation or mailing.sender in self._mail_sender.senders()
+        # E-mails that were taken over may need an account that this computer lacks.
+        is_mine = is_mine or (mailing.hold is None and self._mail_sender.halt is SendingHaltReason.ACCOUNT)
         is_sending = bool(mailing.count(IN_PROGRESS_STATES))
         self._update_status(mailing, round(delay.total_seconds()) if is_held else 0, is_mine)
         self.pause_button.setText(_("Resume") if mailing.is_paused else _("Suspend"))
         set_icon(self.pause_button, "play" if mailing.is_paused else "pause")
-        self.pause_button.setVisible(is_mine and is_sending)
-        self.cancel_button.setVisible(is_mine and is_sending and mailing.is_paused)
+        self.pause_button.setVisible(is_mine and is_sending and mailing.hold is None)
+        self.cancel_button.setVisible(is_mine and is_sending and (mailing.is_paused or mailing.hold is HoldReason.DATE))
+        self.release_button.setVisible(mailing.hold is not None)
         self.sent.setVisible(is_mine and not is_sending)
         self._update_progress(mailing, is_mine)
         self._update_problem_strip(mailing, is_mine)
@@ -172,9 +183,9 @@ class SendingProgressCard(CardPanel):
         self.done.setText(text)
         waiting, refused = mailing.count(mailing_text.OUTGOING_STATES), mailing.emails.get(MessageState.REFUSED, 0)
         details = [ngettext("{count} e-mail refused", "{count} e-mails refused", refused)] if refused else []
-        if not is_mine:
+        if not is_mine or (mailing.hold is HoldReason.ELSEWHERE and mailing.seat != self._workstation):
             details.append(_("from the computer of {name}", name=mailing.created_by))
-        elif waiting and not mailing.is_paused and self._mail_sender.halt is None:
+        elif waiting and not (mailing.is_paused or mailing.hold) and self._mail_sender.halt is None:
             details.append(mailing_text.format_time_left(waiting * self._mail_sender.get_pace_s(mailing.sender)))
             details.append(_("leave the program open"))
         self.details.setText(" · ".join(details))
@@ -189,7 +200,10 @@ class SendingProgressCard(CardPanel):
         halt, name = mail_sender.halt if waiting else None, mail_sender.halt_detail
         count = ngettext("{count} e-mail is waiting.", "{count} e-mails are waiting.", waiting)
         verb, can_retry = "", False
-        if halt is SendingHaltReason.PASSWORD:
+        if mailing.hold is not None:
+            today = mail_sender.to_local_time(mail_sender.now()).date()
+            self.strip.set_result("warn", _(mailing.hold.label), mailing.hold.format_risk(today))
+        elif halt is SendingHaltReason.PASSWORD:
             remedy = _("Correct the password. The pending e-mails will then be sent.")
             self.strip.set_result("bad", _("{name} refuses the password", name=name), f"{count} {remedy}")
             verb = _("Correct")

@@ -203,6 +203,6 @@ def find_interrupted_mailing(app: Application) -> tuple[MailingRow, int] | None:
     for row in app.outbox.mailings():
         is_held = row.held_until is not None and row.held_until > now
         count = row.emails.get(MessageState.WAITING, 0)
-        if count and row.seat == app.store.workstation and not row.is_paused and not is_held:
+        if count and row.seat == app.store.workstation and not (row.is_paused or row.hold or is_held):
             return row, count
     return None

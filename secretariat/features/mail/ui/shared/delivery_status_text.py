@@ -67,9 +67,11 @@ def build_status_pill(row: MailingRow) -> PillSpec:
 
 
 def build_sending_pill(row: MailingRow) -> PillSpec:
-    """Build the « Suspended » or « Under way » pill of a mailing with queued e-mails."""
+    """Build the « Suspended », « Waiting » or « Under way » pill of a mailing with queued e-mails."""
     if row.is_paused:
         return PillSpec(text=_("Suspended"), tone="warn", sign="part")
+    if row.hold is not None:
+        return PillSpec(text=_("Waiting"), tone="warn", sign="part")
     return PillSpec(text=_("Under way"), tone="info", sign="part")
 
 

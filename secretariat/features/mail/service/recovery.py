@@ -1,0 +1,167 @@
+"""Bring back the mail that left from a version of the file that was set aside (decision 033)."""
+
+from __future__ import annotations
+
+import logging
+import sqlite3
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+from sqlalchemy import func, select
+from sqlalchemy.exc import DBAPIError
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import SecretariatError
+from secretariat.db.attachment_chunk_deduplication import BlobPacker, store_blob_pieces
+from secretariat.db.change_journal import counter, journal_change
+from secretariat.db.engines_and_file_checks import check_database_file, create_sqlite_engine
+from secretariat.db.file_lineage_check import hash_name
+from secretariat.db.journal_actions import JournalAction
+from secretariat.db.kept_versions import read_lacking_actions
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.mail.models import Mailing, Message, MessageFile
+from secretariat.features.mail.queries import MessagePartsCache
+from secretariat.features.mail.rules import IN_PROGRESS_STATES, SENT_STATES, UNDELIVERED_STATES, MessageState
+from secretariat.features.mail.service.outbox_service_base import OutboxBase
+from secretariat.features.members.models import Contact, Erasure, Party
+
+logger = logging.getLogger("secretariat")
+
+_SETTLED_STATES = SENT_STATES | UNDELIVERED_STATES
+_LEFT_STATES = SENT_STATES | {MessageState.SENDING, MessageState.UNCERTAIN}
+_OUTCOME_COLUMNS = ("state", "state_at", "attempts", "next_at", "reply", "sent_on", "returned_on", "return_reason")
+
+
+class RecoveryActions(OutboxBase):
+    """Keep the record of sent mail through a collision: unlike other lost work, it cannot be done again."""
+
+    def recover_sent_mail(self, version: Path) -> None:
+        """Record as sent what left from a kept version, once. An unreadable or older format is skipped."""
+        # The mark is in the file, so that it is lost if the recovered mail is lost in its turn.
+        mark = f"recovered-{hash_name(version.name)}"
+        with self._store.read() as reader:
+            if reader.session.scalar(select(counter.c.next).where(counter.c.series == mark)):
+                return
+        engine = create_sqlite_engine(version, read_only=True)
+        try:
+            check_database_file(version)
+            with raw_connection(Path(self._store.target)) as current:
+                actions = read_lacking_actions(version, current)
+            with Session(engine) as source:
+                if not actions or source.scalar(select(Message).limit(1)) is None:
+                    return
+                with self._store.write_upkeep("") as unit:
+                    self._mark_automatic(unit)
+                    unit.take_number(mark)
+                    for mailing_id in _MailCopier(source, unit, actions).copy_mailings():
+                        self._notify_if_fully_sent(unit, mailing_id)
+                    unit.label("")  # a labelled entry would count as somebody's work in the next collision
+        except (sqlite3.Error, DBAPIError, SecretariatError) as error:
+            logger.warning("the mail of a kept version was not recovered: %s", type(error).__name__)
+        finally:
+            engine.dispose()
+
+
+class _MailCopier:
+    """Copy mail from another version, in which the rows added since the fork have ids that mean something else here."""
+
+    def __init__(self, source: Session, unit: WriteUnit, lost_actions: Sequence[JournalAction]) -> None:
+        self._source = source
+        self._unit = unit
+        self._packer = BlobPacker()
+        self._lost_numbers = {record.number for action in lost_actions for record in action.records}
+        self._lost_ids: dict[str, set[int]] = defaultdict(set)
+        change = journal_change.c
+        insertions = select(change.table_name, change.first_id, change.last_id).where(
+            change.entry_id >= lost_actions[0].id, change.operation.in_(("insert", "block"))
+        )
+        for table, first_id, last_id in source.execute(insertions):
+            self._lost_ids[table].update(range(first_id, last_id + 1))
+        erasures = select(Erasure.id, Erasure.party_id)
+        self._erased_ids = {row.party_id for row in set(unit.session.execute(erasures)) - set(source.execute(erasures))}
+
+    def copy_mailings(self) -> Iterator[int]:
+        """Copy the mailings of which something has left, and yield the ids here of those that changed."""
+        started = select(Message.mailing_id).where(Message.state.in_(_LEFT_STATES))
+        for theirs in self._source.scalars(select(Mailing).where(Mailing.id.in_(started)).order_by(Mailing.id)).all():
+            change_count = len(self._unit.row_changes)
+            mailing = self._find_mailing(theirs) or self._add_mailing(theirs)
+            self._copy_messages(theirs, mailing)
+            self._unit.session.flush()
+            if len(self._unit.row_changes) > change_count:
+                yield mailing.id
+
+    def _is_common(self, table_name: str, row_id: int | None) -> bool:
+        """Return whether an id names the same row in both versions."""
+        if row_id is None or row_id in self._lost_ids[table_name]:
+            return False
+        table = Mailing.metadata.tables[table_name]
+        return bool(self._unit.session.scalar(select(func.count()).where(table.c.id == row_id)))
+
+    def _find_mailing(self, theirs: Mailing) -> Mailing | None:
+        same = select(Mailing).where(Mailing.created_at == theirs.created_at, Mailing.seat == theirs.seat)
+        return self._unit.session.scalar(same.order_by(Mailing.id != theirs.id).limit(1))
+
+    def _add_mailing(self, theirs: Mailing) -> Mailing:
+        values = Mailing.column_values(theirs)
+        is_about_record = theirs.about_id is not None and theirs.about_table in Mailing.metadata.tables
+        if is_about_record and not self._is_common(theirs.about_table, theirs.about_id):
+            values |= {"kind": "", "about_table": "", "about_id": None}
+        return self._unit.add(Mailing(**values))
+
+    def _copy_messages(self, their_mailing: Mailing, mailing: Mailing) -> None:
+        query = select(Message).order_by(Message.id)
+        unmatched = {row.id: row for row in self._unit.session.scalars(query.filter_by(mailing_id=mailing.id))}
+        ids_here: dict[int | None, int] = {}
+        for theirs in self._source.scalars(query.filter_by(mailing_id=their_mailing.id)).all():
+            if theirs.id not in self._lost_ids[Message.__tablename__]:
+                message = unmatched.get(theirs.id)
+            else:  # another computer may have recovered it already
+                message = next((row for row in unmatched.values() if _is_same_message(row, theirs)), None)
+                message = message or self._add_message(theirs, mailing, ids_here.get(theirs.replaces_id))
+            if message is not None:
+                unmatched.pop(message.id, None)
+                ids_here[theirs.id] = message.id
+                self._copy_outcome(theirs, message)
+
+    def _copy_outcome(self, theirs: Message, message: Message) -> None:
+        if theirs.state in _SETTLED_STATES and message.state not in _SETTLED_STATES:
+            for name in _OUTCOME_COLUMNS:
+                setattr(message, name, getattr(theirs, name))
+            if not message.address:  # it was erased, and a reply may quote it
+                message.reply = ""
+        elif theirs.state in _LEFT_STATES and message.state in IN_PROGRESS_STATES:
+            message.state = MessageState.UNCERTAIN
+
+    def _add_message(self, theirs: Message, mailing: Mailing, replaces_id: int | None) -> Message | None:
+        """Add a message that this file lacks; return None if its recipient was erased since."""
+        if theirs.party_id in self._erased_ids:
+            return None
+        values = Message.column_values(theirs) | {"mailing_id": mailing.id, "replaces_id": replaces_id}
+        for name, model in (("party_id", Party), ("contact_id", Contact)):
+            if not self._is_common(model.__tablename__, values[name]):
+                values[name] = None
+        relative_ids = [each for each in theirs.relative_ids or () if self._is_common(Party.__tablename__, each)]
+        values["relative_ids"] = relative_ids or None
+        if theirs.paper in self._lost_numbers:
+            values["paper"] = ""
+        if theirs.state in IN_PROGRESS_STATES:  # its computer may have gone on sending
+            values["state"] = MessageState.UNCERTAIN
+        if self._erased_ids:
+            # Any text or address may be that of the erased person, so only the proof of sending comes back.
+            values |= {"address": "", "subject": "", "reply": "", "addressed_to": "", "relative_ids": None}
+            return self._unit.add(Message(**values)) if theirs.state in SENT_STATES else None
+        message = self._unit.add(Message(**values))
+        for part, content in MessagePartsCache(1).load_parts(self._source, theirs):
+            pieces, new_pieces = self._packer.pack(content, similarity_key=part.media_type)
+            store_blob_pieces(self._unit.session, new_pieces)
+            self._unit.add(
+                MessageFile(**MessageFile.column_values(part) | {"message_id": message.id, "pieces": pieces})
+            )
+        return message
+
+
+def _is_same_message(first: Message, second: Message) -> bool:
+    return (first.number, first.channel, first.name) == (second.number, second.channel, second.name)

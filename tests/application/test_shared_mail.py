@@ -1,0 +1,114 @@
+"""An e-mail leaves once, whatever the shared folder and the clock do."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import set_language
+from secretariat.db.shared_folder import NotPublishedError, start_sharing
+from secretariat.features.mail.rules import MessageState
+from tests.helpers.mail_server import USER
+from tests.helpers.services.mail_sample import add_association, add_recipient, build_email, queue_messages, states
+from tests.helpers.shared_association import Volunteer, create_club, pay
+
+pytestmark = pytest.mark.slow  # shared files
+
+
+@pytest.fixture
+def marie(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Volunteer]:
+    set_language("fr")
+    (tmp_path / "Dossier").mkdir()
+    with Volunteer("Marie", tmp_path, monkeypatch) as volunteer:
+        volunteer.file = create_club(tmp_path / "Club.secretariat", volunteer.settings)
+        start_sharing(volunteer.file, tmp_path / "Dossier")
+        yield volunteer
+
+
+@pytest.fixture
+def paul(marie: Volunteer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Volunteer]:
+    with Volunteer("Paul", tmp_path, monkeypatch) as volunteer:
+        volunteer.file = tmp_path / "Dossier" / marie.file.name
+        yield volunteer
+
+
+def _queue(app: Application, *names: str) -> int:
+    emails = [build_email(add_recipient(app, name, "a@example.org"), name, "a@example.org") for name in names]
+    return queue_messages(app, *emails)
+
+
+def _send_next(app: Application, state: MessageState = MessageState.ACCEPTED) -> str | None:
+    if (email := app.outbox.claim_next_email(USER)) is None:
+        return None
+    app.outbox.record_outcome(email.number, state)
+    return email.content.name
+
+
+def _lose_version(loser: Volunteer, winner: Volunteer) -> Application:
+    app = winner.open(takes_over=True)
+    add_recipient(app, "Autre", "autre@example.org")
+    pay(app, 222)
+    winner.close()
+    with pytest.raises(NotPublishedError):
+        loser.close()
+    return loser.open()
+
+
+def test_a_computer_sends_only_what_it_queued_or_took_over(marie: Volunteer, paul: Volunteer) -> None:
+    mailing = _queue(marie.open(), "Aube", "Brume")
+    _send_next(marie.app, MessageState.REFUSED)
+    marie.close()
+    app = paul.open()
+    assert (_send_next(app), app.outbox.find_next_due_time([USER])) == (None, None)
+    app.outbox.resend([app.outbox.messages(mailing)[0].id], held_s=0)
+    assert [_send_next(app), _send_next(app)] == ["Aube", None]
+    assert app.outbox.mailing(mailing).hold == "elsewhere"
+    assert app.outbox.release(mailing) == 1
+    paul.close()
+    marie.open().shared_folder.stop_sharing()
+    assert _send_next(marie.open()) is None
+    assert _send_next(paul.open()) == "Brume"
+
+
+def test_mail_sent_in_a_lost_version_is_sent_and_the_rest_is_held_back(marie: Volunteer, paul: Volunteer) -> None:
+    mailing = _queue(marie.open(), "Aube", "Brume")
+    marie.app.shared_folder.publish()
+    _send_next(marie.app)
+    app = _lose_version(marie, paul)
+    assert _send_next(app) is None
+    marie.close()
+    assert states(paul.open().outbox.messages(mailing)) == {"Aube": "accepted", "Brume": "uncertain"}
+
+
+def test_a_lost_mailing_comes_back_once_and_is_not_filed_under_somebody_else(marie: Volunteer, paul: Volunteer) -> None:
+    app = marie.open()
+    member_id = app.overview.rows()[0].id
+    lost_id = add_recipient(app, "Brume", "b@example.org")
+    emails = build_email(member_id, "Atelier", "a@example.org"), build_email(lost_id, "Brume", "b@example.org")
+    queue_messages(app, *emails)
+    assert [_send_next(app), _send_next(app)] == ["Atelier", "Brume"]
+    _lose_version(marie, paul)
+    app = marie.open()
+    (mailing,) = app.outbox.mailings()
+    rows = app.outbox.messages(mailing.id)
+    assert [(row.party_id, row.state) for row in rows] == [(member_id, "accepted"), (0, "accepted")]
+    assert app.outbox.message_content(rows[1].id).text == emails[1].text
+
+
+@pytest.mark.parametrize("days", [-400, 400])
+def test_a_wrong_clock_neither_sends_nor_drops_queued_mail(app: Application, clock: FixedClock, days: int) -> None:
+    add_association(app)
+    mailing = _queue(app, "Aube", "Brume")
+    clock.instant += timedelta(days=days)
+    assert (_send_next(app), app.outbox.find_next_due_time([USER])) == (None, None)
+    assert app.outbox.mailing(mailing).hold == "date"
+    clock.instant -= timedelta(days=days)
+    assert _send_next(app) == "Aube"
+    clock.instant += timedelta(days=days)
+    app.outbox.release(mailing)
+    assert _send_next(app) == "Brume"
