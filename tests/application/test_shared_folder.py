@@ -40,6 +40,7 @@ from secretariat.features.association.models import Association
 from secretariat.features.association.user_accounts import SaveUserAccount
 from tests.helpers.services.mail_sample import add_recipient, build_email, queue_messages, states
 from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
+from tests.helpers.stress_rounds import long_timeout, rounds
 
 pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
 
@@ -383,10 +384,11 @@ def test_two_computers_of_the_same_name_do_not_both_write_in_a_synchronised_fold
 
 @pytest.mark.slow
 @pytest.mark.skipif(not hasattr(os, "fork"), reason="the simulation forks the processes that it kills")
-def test_no_action_vanishes_in_silence_in_simulated_histories() -> None:
-    command = [sys.executable, "-m", "tests.helpers.sharing_simulation", "40"]
+@long_timeout
+def test_simulated_histories_lose_no_action_repeat_no_email_and_publish_nothing_in_clear() -> None:
+    command = [sys.executable, "-m", "tests.helpers.sharing_simulation", str(rounds(12, 2_000))]
     result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
     assert result.returncode == 0, result.stderr
-    assert {"kills", "conflicted copies", "offline periods", "actions reported as missing"} < set(
-        json.loads(result.stdout)
-    )
+    events = set(json.loads(result.stdout))
+    assert {"kills", "conflicted copies", "offline periods", "actions reported as missing"} < events
+    assert {"e-mails sent", "e-mails released", "protections", "key changes", "replayed copies", "questions"} < events

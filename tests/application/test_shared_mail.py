@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import timedelta
 from pathlib import Path
 
@@ -12,9 +12,17 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import set_language
 from secretariat.db.shared_folder import NotPublishedError, start_sharing
+from secretariat.db.store import Store
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.members.models import Erasure
+from secretariat.features.members.rules import Channel
 from tests.helpers.mail_server import USER
+from tests.helpers.services.dues_letters_sample import addressee, create_debtors
 from tests.helpers.services.mail_sample import add_association, add_recipient, build_email, queue_messages, states
+from tests.helpers.services.meetings_sample import prepare
 from tests.helpers.shared_association import Volunteer, create_club, pay
 
 pytestmark = pytest.mark.slow  # shared files
@@ -98,6 +106,45 @@ def test_a_lost_mailing_comes_back_once_and_is_not_filed_under_somebody_else(mar
     rows = app.outbox.messages(mailing.id)
     assert [(row.party_id, row.state) for row in rows] == [(member_id, "accepted"), (0, "accepted")]
     assert app.outbox.message_content(rows[1].id).text == emails[1].text
+
+
+def _send_from_copy(
+    app: Application, folder: Path, write: Callable[[Application], Correspondence], *party_ids: int
+) -> Path:
+    """Send letters by e-mail from another version of the file, and return that version."""
+    version = folder / "version.secretariat"
+    app.copy_to(version)
+    other = Application(Store.open(version, clock=app.clock, workstation="other"))
+    queue_mailing(other, write(other), dict.fromkeys(party_ids, (Channel.EMAIL,)), enclosures=(), sender=USER, held_s=0)
+    for _party_id in party_ids:
+        assert _send_next(other)
+    other.close_without_backup()
+    return version
+
+
+def test_a_recovered_reminder_is_not_offered_again_and_undoes_no_erasure(app: Application, tmp_path: Path) -> None:
+    members = create_debtors(app)
+    version = _send_from_copy(
+        app, tmp_path, lambda other: other.dues_letters.prepare_reminders(), members["Awa"], members["Yann"]
+    )
+    with app.store.write("Erased") as unit:
+        unit.add(Erasure(party_id=members["Yann"], erased_on=app.today, erased_by="Paul"))
+    assert addressee(app.dues_letters.prepare_reminders(), members["Awa"]).exclusion_reason is None
+    app.outbox.recover_sent_mail(version)
+    assert addressee(app.dues_letters.prepare_reminders(), members["Awa"]).exclusion_reason is not None
+    assert app.outbox.party_messages(members["Yann"]) == ()
+
+
+def test_recovered_convocations_convene_the_meeting(app: Application, tmp_path: Path) -> None:
+    sample = prepare(app)
+
+    def write(other: Application) -> Correspondence:
+        return other.meetings.convocation_letters(sample.meeting_id, with_candidates=False)
+
+    app.outbox.recover_sent_mail(_send_from_copy(app, tmp_path, write, sample.members["Abeille"]))
+    assert addressee(write(app), sample.members["Abeille"]).exclusion_reason is not None
+    with app.store.read() as unit:
+        assert unit.get(Meeting, sample.meeting_id).convened_on == app.today
 
 
 @pytest.mark.parametrize("days", [-400, 400])

@@ -3,8 +3,9 @@
     python -m tests.helpers.sharing_simulation 2000
 
 The folder is either a network share or is synchronised file by file, with delays, incomplete files and conflicted
-copies. Computers go offline, have wrong clocks, and are killed with SIGKILL at any file operation. The files hold the
-real journal and one table, so that a history takes a fraction of a second.
+copies. Computers go offline, have wrong clocks, and are killed with SIGKILL at any file operation. They queue, send
+and take over mail, protect the file and change its key, while somebody puts old or decrypted copies in the folder. To
+keep a history short, the files hold only the journal, what the outbox reads and one table, and every key is known.
 """
 
 from __future__ import annotations
@@ -18,33 +19,84 @@ import sys
 import tempfile
 import traceback
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, nullcontext
 from datetime import UTC, datetime, timedelta
+from functools import cache, partial
 from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
 
 from sqlalchemy.dialects import sqlite
 from sqlalchemy.schema import CreateTable
 
+import secretariat.application  # noqa: F401  (imports all models)
+from secretariat.core.clock import FixedClock, SystemClock
+from secretariat.core.encryption import EncryptionKey, forget_keys, is_encrypted_header, register_key
 from secretariat.core.errors import InfrastructureError
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.core.questions import ActionQuestion, answering
 from secretariat.core.tempfiles import remove_stale_temp_files
-from secretariat.db.change_journal import counter, journal_change, journal_entry
 from secretariat.db.checksum import invalidate_checksum, write_checksum
-from secretariat.db.engines_and_file_checks import create_database_file
+from secretariat.db.engines_and_file_checks import create_database_file, create_sqlite_engine
+from secretariat.db.file_encryption import change_file_key
 from secretariat.db.kept_versions import acknowledge_reports, list_missing_actions, list_version_files
-from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.model_base import Base
+from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.shared_folder import SharedFolder, find_link, start_sharing
+from secretariat.db.store import Store
 from secretariat.db.verified_copy import is_intact
+from secretariat.features.mail.accounts import MailAccount
+from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.rows import OutgoingMessage
+from secretariat.features.mail.rules import QUEUED_STATES, HoldReason
+from secretariat.features.mail.sender import MailSender
+from secretariat.features.mail.service import OutboxService
+from secretariat.features.members.rules import Channel
+from secretariat.net.smtp_client import SmtpOutcome, SmtpResult
 
 NAME = "Club.secretariat"
 STEPS = 36
-_SCHEMA = [
-    str(CreateTable(table).compile(dialect=sqlite.dialect())) for table in (journal_entry, journal_change, counter)
-]
+_SENDER = "bureau@example.org"
+_TABLES = (
+    "journal_entry journal_change counter attachment mailing message message_file"
+    " mail_account association party party_merge membership contact erasure"
+)
+_SCHEMA = [str(CreateTable(Base.metadata.tables[name]).compile(dialect=sqlite.dialect())) for name in _TABLES.split()]
 _FILE_EVENTS = {"open", "os.rename", "os.remove", "os.chmod", "os.mkdir", "sqlite3.connect", "shutil.copyfile"}
 _INSERT_ENTRY = (
     "INSERT INTO journal_entry (at, actor, seat, kind, message, message_values, is_undoable)"
     " VALUES (?, ?, ?, 'do', ?, ?, 1)"
 )
+
+
+@cache  # a new engine would compile every statement again
+def _get_store(file: Path, name: str) -> Store:
+    """Return a store that writes, but without the background threads that a fork would lose."""
+    store = Store(
+        create_sqlite_engine(file), str(file), clock=SystemClock(), actor=name, workstation=name, read_only=True
+    )
+    store.read_only_error = None
+    store.is_shared = True
+    return store
+
+
+class _Account(MailAccount):
+    """Stand for a mail server that accepts everything, and lists the recipients in the file named by ``server``."""
+
+    @property
+    def has_credentials(self) -> bool:
+        return True
+
+    def create_connection(self, *_arguments: Any, **_options: Any) -> Any:
+        return nullcontext(SimpleNamespace(delay_s=0, is_open=True, send=self._receive))
+
+    def _receive(self, _sender: str, recipient: str, _content: bytes) -> SmtpResult:
+        with Path(self.server).open("a", encoding="utf-8") as received:
+            print(recipient, file=received)
+        Path(self.server).read_bytes()  # a file operation, so that a kill may fall before the reply
+        return SmtpResult(SmtpOutcome.ACCEPTED, "250")
 
 
 class Computer:
@@ -62,6 +114,8 @@ class Computer:
         self.incomplete: set[str] = set()
         self.acknowledged: set[str] = set()  # the actions that the program said it had recorded
         self.reported: set[str] = set()
+        self.is_protected = False
+        self.recovered: set[Path] = set()  # the kept versions whose mail was looked at
 
     def activate(self) -> None:
         os.environ["SECRETARIAT_HOME"] = str(self.home)
@@ -81,11 +135,42 @@ class Computer:
         self.shared, self.local_file = shared, shared.local_file
         with raw_connection(self.local_file, mode="rw") as connection:
             connection.execute("PRAGMA journal_mode=WAL")
+        versions = set(list_version_files(self.local_file))
+        if shared.is_writer and (shared.link.has_diverged or versions != self.recovered):
+            with self.use_outbox() as outbox:  # as ``bootstrap.open_association`` does
+                if shared.link.has_diverged:
+                    outbox.mark_queued_uncertain()
+                for version in sorted(versions):
+                    outbox.recover_sent_mail(version)
+            shared.update_link(has_diverged=False)
+            self.recovered = versions
+
+    @contextmanager
+    def use_outbox(self) -> Iterator[OutboxService]:
+        self.now += timedelta(microseconds=1)
+        store = _get_store(self.local_file, self.name)
+        store.clock = FixedClock(self.now)
+        try:
+            yield OutboxService(store)
+        finally:
+            store.close()
+
+    def send_mail(self, received: Path) -> None:
+        with self.use_outbox() as outbox:
+            sender = MailSender(outbox, lambda: [_Account(address=_SENDER, server=str(received))], FixedClock(self.now))
+            sender.pace_s = 0
+            sender.deliver(Progress())
+
+    def change_key(self, key: EncryptionKey) -> None:
+        assert self.local_file is not None
+        self.close()
+        change_file_key(self.local_file, key, now=self.now, actor=self.name, workstation=self.name)
+        self.open()
 
     def read_reports(self) -> None:
         if self.shared is not None:
             reports = list_missing_actions(self.shared.local_file)
-            self.reported |= {action.values["item"] for report in reports for action in report.actions}
+            self.reported |= {action.values.get("item", "") for report in reports for action in report.actions}
             acknowledge_reports(self.shared.local_file, reports)
 
     def write(self, item: str, *, is_automatic: bool = False, then: Callable[[], None] = lambda: None) -> None:
@@ -121,6 +206,9 @@ class History:
         self.computers = [Computer(name, root) for name in ("Marie", "Paul", "Inès")]
         self.cloud: dict[str, bytes] = {}
         self.counts = Counter[str]()
+        self.received = root / "received.txt"
+        self.taken_over = Counter[str]()  # by address, how often a person accepted the risk of a second e-mail
+        self.old_copies: list[bytes] = []
 
     def play(self) -> Counter[str]:
         """Return what happened, by kind. Raises ``AssertionError`` if something was lost or damaged."""
@@ -129,7 +217,10 @@ class History:
             computer = self.random.choice(self.computers)
             computer.activate()
             computer.now += timedelta(microseconds=self.random.randrange(10**9))
-            self._act(computer, f"{computer.name} {step}")
+            with answering(self._answer), _checking_protection(computer):
+                self._act(computer, f"{computer.name} {step}")
+            if computer.is_online and self.random.random() < 0.08:
+                self._replay_copy(computer)
             for other in self.computers:
                 if other.is_online and self.random.random() < 0.6:
                     self._synchronise(other, share=self.random.choice((0.5, 1)))
@@ -140,6 +231,8 @@ class History:
         return self.counts
 
     def _start(self) -> None:
+        forget_keys()
+        self.received.touch()
         (self.root / "share").mkdir()
         for computer in self.computers:
             computer.folder.symlink_to(self.root / "share") if self.is_network else computer.folder.mkdir()
@@ -148,11 +241,13 @@ class History:
         first.local_file = first.home / NAME
         create_database_file(first.local_file)
         with raw_connection(first.local_file, mode="rw") as connection:
-            connection.executescript(";".join([*_SCHEMA, "CREATE TABLE item (name TEXT)"]))
+            connection.executescript(";".join(["BEGIN", *_SCHEMA, "CREATE TABLE item (name TEXT)", "COMMIT"]))
         first.write("creation")
         start_sharing(first.local_file, first.folder)
         first.open()
+        self._queue_mail(first)
         first.close()
+        self.old_copies.append((first.folder / NAME).read_bytes())
         for computer in self.computers:
             self._synchronise(computer, share=1)
 
@@ -169,8 +264,17 @@ class History:
             takes_over = self.random.random() < self.takeover_rate
             self.counts["takeovers"] += takes_over
             self._run(computer, lambda: (computer.close(), computer.open(takes_over=takes_over)))
-        elif draw < 0.55:
+        elif draw < 0.38:
             self._write(computer, item)
+        elif draw < 0.45:
+            self._queue_mail(computer)
+        elif draw < 0.61:
+            self._run(computer, partial(computer.send_mail, self.received), operations=16)
+        elif draw < 0.64:
+            self._release_mail(computer)
+        elif draw < 0.70:
+            self.counts["key changes" if computer.is_protected else "protections"] += 1
+            self._run(computer, partial(computer.change_key, self._make_key()), operations=150)
         else:
             self._run(computer, self.random.choice((shared.publish, shared.refresh, computer.close, computer.close)))
         computer.read_reports()
@@ -187,9 +291,57 @@ class History:
         computer.acknowledged.add(item)
         self.counts["actions"] += 1
 
-    def _run(self, computer: Computer, step: Callable[[], object]) -> None:
+    def _queue_mail(self, computer: Computer) -> None:
+        addresses = [f"member{self.counts['e-mails queued'] + rank}@example.org" for rank in range(2)]
+        self.counts["e-mails queued"] += len(addresses)
+        messages = [
+            OutgoingMessage(party_id=0, name=address, channel=Channel.EMAIL, address=address, text="Bonjour")
+            for address in addresses
+        ]
+        with computer.use_outbox() as outbox:
+            outbox.enqueue(QueueMailing(title="Relance", sender=_SENDER, messages=messages, held_s=0))
+
+    def _release_mail(self, computer: Computer) -> None:
+        with computer.use_outbox() as outbox:
+            for mailing in outbox.mailings():
+                if mailing.hold is HoldReason.ELSEWHERE:
+                    self.taken_over.update(
+                        row.address for row in outbox.messages(mailing.id) if row.state in QUEUED_STATES
+                    )
+                if mailing.hold is not None:
+                    self.counts["e-mails released"] += outbox.release(mailing.id)
+
+    def _make_key(self) -> EncryptionKey:
+        key = EncryptionKey(self.random.randbytes(16))
+        register_key(key)
+        return key
+
+    def _answer(self, question: ActionQuestion) -> bool:
+        """Sometimes accept the work in an exposed copy, but never agree to give up the protection."""
+        self.counts["questions"] += 1
+        return question.alternative == _("Accept this copy") and self.random.random() < 0.4
+
+    def _replay_copy(self, computer: Computer) -> None:
+        """Play somebody who has left: she keeps the shared copy, or puts an old one back, perhaps decrypted."""
+        shared_file = computer.folder / NAME
+        if not shared_file.exists() or NAME in computer.incomplete:
+            return
+        self.old_copies.append(shared_file.read_bytes())
+        if not any(other.is_protected for other in self.computers):
+            return
+        home = Path(tempfile.mkdtemp(dir=self.root))
+        os.environ["SECRETARIAT_HOME"] = str(home)
+        copy = home / NAME
+        copy.write_bytes(self.random.choice(self.old_copies))
+        if self.random.random() < 0.5:
+            for key in (read_file_key(copy) or self._make_key(), None):
+                change_file_key(copy, key, now=computer.now, actor="Ève", workstation="Ève")
+        shutil.copyfile(copy, shared_file)
+        self.counts["replayed copies"] += 1
+
+    def _run(self, computer: Computer, step: Callable[[], object], *, operations: int = 60) -> None:
         if self.random.random() < 0.12:
-            self._kill(computer, step, after=self.random.randrange(60))
+            self._kill(computer, step, after=self.random.randrange(operations))
         else:
             step()
 
@@ -258,18 +410,28 @@ class History:
         for computer in self.computers:
             self._set_online(computer, True)
             computer.activate()
-            computer.close()
+            with _checking_protection(computer):
+                computer.close()
         for turn in range(3):
             for computer in self.computers:
                 for other in self.computers * 2:
                     self._synchronise(other, share=1, is_reliable=True)
                 computer.activate()
-                computer.open()
-                assert turn < 2 or (computer.shared and computer.shared.is_writer), f"{computer.name} stays blocked"
-                computer.read_reports()
-                computer.close()
+                with _checking_protection(computer):
+                    computer.open()
+                    is_writer = computer.shared is not None and computer.shared.is_writer
+                    assert turn < 2 or is_writer, f"{computer.name} stays blocked"
+                    if is_writer and turn == 1:
+                        computer.send_mail(self.received)
+                    computer.read_reports()
+                    computer.close()
 
     def _check(self) -> None:
+        for address, count in Counter(self.received.read_text(encoding="utf-8").split()).items():
+            assert count <= 1 + self.taken_over[address], f"{address} received {count} e-mails"
+            self.counts["e-mails sent"] += count
+        if any(computer.is_protected for computer in self.computers):
+            assert read_file_key(self.computers[0].folder / NAME), "the shared copy stays in clear"
         current = _read_items(self.computers[0].folder / NAME)
         for computer in self.computers:
             computer.activate()
@@ -284,8 +446,21 @@ class History:
             lost = computer.acknowledged - current
             assert lost <= computer.reported, f"{computer.name} was not told of {lost - computer.reported}"
             self.counts["actions reported as missing"] += len(lost)
-            if self.is_network and not self.counts["takeovers"]:
+            if self.is_network and not (self.counts["takeovers"] or self.counts["replayed copies"]):
                 assert not computer.reported, "taking turns must never lose an action"
+
+
+@contextmanager
+def _checking_protection(computer: Computer) -> Iterator[None]:
+    """Check that a computer whose file was protected keeps it so, and writes nothing readable in the folder."""
+    before = computer.read_folder() if computer.is_protected else {}
+    yield
+    is_encrypted = computer.local_file is not None and read_file_key(computer.local_file) is not None
+    if computer.is_protected:
+        for name, content in computer.read_folder().items():
+            assert content == before.get(name) or is_encrypted_header(content), f"{name} was published in clear"
+        assert is_encrypted, f"{computer.name} has lost the protection"
+    computer.is_protected = is_encrypted
 
 
 def _kill_self() -> None:
@@ -310,6 +485,8 @@ def main(count: int, first_seed: int = 0) -> None:
                 error.add_note(f"seed {seed}")
                 raise
             shutil.rmtree(root)
+            if totals["histories"] % 50 == 0:
+                print(f"{totals['histories']} of {count} histories", file=sys.stderr)
     print(json.dumps(totals))
 
 

@@ -31,10 +31,10 @@ class Terminal(io.StringIO):
         return True
 
 
-def written(file: Path) -> int:
+def written(file: Path, days_ago: int = 1) -> int:
     """Two e-mails wait for their turn in a new association."""
-    yesterday = FixedClock(SystemClock().now() - timedelta(days=1))
-    app: Application = bootstrap.open_association(file, load_settings(), clock=yesterday)
+    clock = FixedClock(SystemClock().now() - timedelta(days=days_ago))
+    app: Application = bootstrap.open_association(file, load_settings(), clock=clock)
     readers = [
         build_email(add_recipient(app, name, f"{name}@asso.example"), name, f"{name}@asso.example")
         for name in ("un", "deux")
@@ -109,3 +109,13 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
     assert "aucun e-mail envoyé" in run("--db", file, "mail", "report", letter).err
     assert run("--db", file, "mail", "show", mailing + 1).code == 1
     assert sorted(server.readers) == ["deux@asso.example", USER, "un@asso.example"]
+
+
+def test_held_mail_is_released_only_once_the_risk_is_accepted(run: Run, tmp_path: Path) -> None:
+    file = tmp_path / "amis.secretariat"
+    run("new", file, "--name", "Amis")
+    mailing = written(file, days_ago=60)
+    assert "--yes" in run("--db", file, "mail", "release", mailing).err
+    assert f"mail release {mailing}" in run("--db", file, "mail", "send", "--dry-run").err
+    assert run("--db", file, "mail", "release", mailing, "--yes").code == 0
+    assert "2 e-mails" in run("--db", file, "mail", "send", "--dry-run").out.replace("\N{NO-BREAK SPACE}", " ")

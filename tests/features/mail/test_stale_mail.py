@@ -190,9 +190,9 @@ def test_no_convocation_leaves_after_the_day_of_the_meeting(
 
 
 def test_a_clock_that_is_days_ahead_drops_no_convocation(app: Application, post: MailServer, clock: FixedClock) -> None:
-    meeting_id = prepare(app)
+    sample = prepare(app)
     clock.instant += HELD_ON - date(2027, 6, 1) - timedelta(days=2)
-    _convene(app, meeting_id)
+    _convene(app, sample)
     clock.instant += timedelta(days=4)
     assert app.deliver().until is None
     (mailing,) = app.outbox.mailings()

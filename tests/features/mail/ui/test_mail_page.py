@@ -6,6 +6,7 @@ from datetime import timedelta
 from decimal import Decimal
 from io import BytesIO
 from pathlib import Path
+from unittest.mock import Mock, patch
 
 import pytest
 
@@ -408,6 +409,20 @@ def test_who_says_that_nothing_came_is_sent_a_copy_and_the_first_stays_the_proof
     copy, kept = driver.app.outbox.party_messages(first.party_id)[:2]
     assert (kept, copy.title) == (first, "Copie : Appel de cotisations 2027")
     assert driver.app.outbox.message_content(copy.id) == driver.app.outbox.message_content(first.id)
+
+
+def test_mail_queued_on_another_computer_is_taken_over_once_the_risk_is_accepted(driver: MailPageDriver) -> None:
+    store = driver.app.store
+    store.is_shared = True
+    with patch.object(store, "workstation", "another"):
+        calls = write_to(driver.app, EMAIL, EMAIL)
+    card = driver.open().card
+    for accepts, hold in ((False, "elsewhere"), (True, None)):
+        driver.window.context.ask = ask = Mock(return_value=accepts)
+        card.release_button.click()
+        driver.hands.wait()
+        assert "deux fois" in ask.call_args.args[2]
+        assert (driver.app.outbox.mailing(calls).hold, card.release_button.isHidden()) == (hold, accepts)
 
 
 def test_one_decision_serves_all_that_are_uncertain(driver: MailPageDriver) -> None:
