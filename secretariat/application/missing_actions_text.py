@@ -120,6 +120,8 @@ def list_action_details(action: JournalAction, reports: Sequence[MissingActionsR
     """Describe the records of an action, and mark those that seem to have been entered again."""
     if action.message == PROTECTED_MESSAGE:
         return [_("The current file is not protected. Choose File › Protect with a password.")]
+    if action.sent_emails or action.sent_letters:
+        return list(_iter_sent_mail_lines(action))
     mark = _("✓ Probably entered again already")
     return [
         join_details(
@@ -127,6 +129,21 @@ def list_action_details(action: JournalAction, reports: Sequence[MissingActionsR
         )
         for record in action.records
     ]
+
+
+def _iter_sent_mail_lines(action: JournalAction) -> Iterator[str]:
+    if action.sent_emails:
+        yield ngettext(
+            "{count} e-mail has already left: do not send it again.",
+            "These {count} e-mails have already left: do not send them again.",
+            action.sent_emails,
+        )
+    if action.sent_letters:
+        yield ngettext(
+            "{count} letter has already left: do not send it again.",
+            "These {count} letters have already left: do not send them again.",
+            action.sent_letters,
+        )
 
 
 def iter_clashing_numbers(reports: Sequence[MissingActionsReport]) -> Iterator[tuple[str, list[str]]]:

@@ -26,10 +26,17 @@ KEY_CHANGED_MESSAGE = N_("Key of the file changed")
 UNPROTECTED_MESSAGE = N_("Password protection removed")
 RESTORED_MESSAGE = N_("Backup restored")
 REENTERED_MESSAGE = N_("Missing actions entered again")  # its value « entries » lists their hashed keys
+FULLY_SENT_MESSAGE = N_("“{title}” has been sent in full")
 LEGALLY_NUMBERED_TABLES = ("invoice", "tax_receipt")
 
 _ENTRIES = "SELECT id, at, seat, actor, kind, message, message_values FROM journal_entry ORDER BY id DESC"
 _CHANGES = "SELECT table_name, first_id, last_id, operation, after FROM journal_change WHERE entry_id = ?"
+_SENT_MAIL = (
+    "SELECT m.channel = 'email', count(DISTINCT coalesce(nullif(m.number, ''), m.id)) FROM journal_change c"
+    " JOIN message m ON m.id BETWEEN c.first_id AND c.last_id"
+    " WHERE c.entry_id = ? AND c.table_name = 'message' AND c.operation != 'update'"
+    " AND m.state IN ('accepted', 'posted', 'handed') GROUP BY 1"
+)
 _METHOD_LABELS = {
     "transfer": N_("Transfer"),
     "cheque": N_("Cheque"),
@@ -82,6 +89,8 @@ class JournalAction(HistoryRow):
     key: JournalEntryKey
     records: tuple[RecordDetail, ...]
     typed_values: tuple[TypedValue, ...] = ()  # only in the report on a kept version
+    sent_emails: int = 0  # likewise: of the mail that it queued, what has left
+    sent_letters: int = 0
 
     @classmethod
     def from_values(cls, values: list[Any]) -> JournalAction:
@@ -132,6 +141,14 @@ def _read_entry_records(connection: sqlite3.Connection, entry_id: int, limit: in
         if table in models and (operation != "update" or "number" in unpack_row_values(after)):
             records += _read_records(connection, table, "t.id BETWEEN ? AND ? LIMIT ?", (first_id, last_id, limit))
     return [record for record in dict.fromkeys(records) if record.number or record.cents]
+
+
+def count_sent_mail(connection: sqlite3.Connection, entry_id: int) -> tuple[int, int]:
+    """Count the e-mails and the letters that an entry queued and that have left."""
+    counts = {}
+    with suppress(sqlite3.Error):  # an older schema lacks the outbox
+        counts = dict(connection.execute(_SENT_MAIL, (entry_id,)).fetchall())
+    return counts.get(True, 0), counts.get(False, 0)
 
 
 def find_same_number(connection: sqlite3.Connection, record: RecordDetail) -> list[RecordDetail]:

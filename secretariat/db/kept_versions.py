@@ -33,6 +33,7 @@ from secretariat.db.file_lineage_check import (
     read_last_entry_key,
 )
 from secretariat.db.journal_actions import (
+    FULLY_SENT_MESSAGE,
     KEY_CHANGED_MESSAGE,
     LEGALLY_NUMBERED_TABLES,
     PROTECTED_MESSAGE,
@@ -41,6 +42,7 @@ from secretariat.db.journal_actions import (
     UNPROTECTED_MESSAGE,
     JournalAction,
     RecordDetail,
+    count_sent_mail,
     find_reentered,
     find_same_number,
     read_action_values,
@@ -55,7 +57,15 @@ _ENTRIES_SINCE = "SELECT actor, message FROM journal_entry WHERE id >= ? ORDER B
 _VALUES_OF_MESSAGE = "SELECT message_values FROM journal_entry WHERE message = ?"
 # Automatic entries, and those about the file itself.
 _NOT_TYPED = frozenset(
-    {"", PROTECTED_MESSAGE, KEY_CHANGED_MESSAGE, UNPROTECTED_MESSAGE, RESTORED_MESSAGE, REENTERED_MESSAGE}
+    {
+        "",
+        FULLY_SENT_MESSAGE,
+        PROTECTED_MESSAGE,
+        KEY_CHANGED_MESSAGE,
+        UNPROTECTED_MESSAGE,
+        RESTORED_MESSAGE,
+        REENTERED_MESSAGE,
+    }
 )
 _ACKNOWLEDGED_FILE = "acknowledged.txt"
 _MAX_ORIGIN_LENGTH = 80
@@ -97,7 +107,8 @@ class MissingActionsReport:
     def is_going_back_cheaper(self) -> bool:
         """Return whether going back to the kept version leaves less to enter again, and overrules nobody's choice."""
         can_go_back = self.version_file is not None and not self.follows_restore
-        return can_go_back and len(self.current_actors) < self.action_count
+        sent_mailings = sum(bool(action.sent_emails or action.sent_letters) for action in self.actions)
+        return can_go_back and len(self.current_actors) < self.action_count - sent_mailings
 
 
 def find_versions_folder(file: Path) -> Path:
@@ -251,10 +262,12 @@ def _add_typed_values(version_file: Path | None, actions: list[JournalAction]) -
     if version_file is None:
         return actions
     with raw_connection(version_file) as version:
-        return [
-            replace(action, typed_values=read_typed_values(version, action.id)) if action.kind == "do" else action
-            for action in actions
-        ]
+        return [_describe_action(version, action) if action.kind == "do" else action for action in actions]
+
+
+def _describe_action(version: sqlite3.Connection, action: JournalAction) -> JournalAction:
+    emails, letters = count_sent_mail(version, action.id)
+    return replace(action, typed_values=read_typed_values(version, action.id), sent_emails=emails, sent_letters=letters)
 
 
 def _build_report(

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from datetime import timedelta
+from datetime import UTC, timedelta
 from pathlib import Path
 
 import pytest
 
 from secretariat.application import Application
+from secretariat.application.missing_actions_text import format_reports
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import set_language
 from secretariat.db.shared_folder import NotPublishedError, start_sharing
@@ -106,6 +107,8 @@ def test_a_lost_mailing_comes_back_once_and_is_not_filed_under_somebody_else(mar
     rows = app.outbox.messages(mailing.id)
     assert [(row.party_id, row.state) for row in rows] == [(member_id, "accepted"), (0, "accepted")]
     assert app.outbox.message_content(rows[1].id).text == emails[1].text
+    report = format_reports(app.store.list_missing_actions(), "Marie", UTC)
+    assert "Ces 2 e-mails sont déjà partis : ne les renvoyez pas." in " ".join(report.split())
 
 
 def _send_from_copy(

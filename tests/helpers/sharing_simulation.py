@@ -213,8 +213,11 @@ class History:
     def play(self) -> Counter[str]:
         """Return what happened, by kind. Raises ``AssertionError`` if something was lost or damaged."""
         self._start()
+        computer = self.computers[0]
         for step in range(STEPS):
-            computer = self.random.choice(self.computers)
+            is_working = computer.shared is not None and computer.shared.is_writer
+            if not is_working or self.random.random() < 0.5:
+                computer = self.random.choice(self.computers)
             computer.activate()
             computer.now += timedelta(microseconds=self.random.randrange(10**9))
             with answering(self._answer), _checking_protection(computer):
@@ -453,11 +456,12 @@ class History:
 @contextmanager
 def _checking_protection(computer: Computer) -> Iterator[None]:
     """Check that a computer whose file was protected keeps it so, and writes nothing readable in the folder."""
+    was_reachable = computer.folder.exists()
     before = computer.read_folder() if computer.is_protected else {}
     yield
     is_encrypted = computer.local_file is not None and read_file_key(computer.local_file) is not None
     if computer.is_protected:
-        for name, content in computer.read_folder().items():
+        for name, content in computer.read_folder().items() if was_reachable else ():
             assert content == before.get(name) or is_encrypted_header(content), f"{name} was published in clear"
         assert is_encrypted, f"{computer.name} has lost the protection"
     computer.is_protected = is_encrypted

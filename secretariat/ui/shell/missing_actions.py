@@ -50,6 +50,11 @@ def show_missing_actions(window: Any) -> None:
     if app is None or app.store.file is None:
         return
 
+    def load(_progress: object) -> list[MissingActionsReport]:
+        app.recover_sent_mail()  # a conflicted copy may have arrived since the opening
+        reports: list[MissingActionsReport] = app.store.list_missing_actions()
+        return reports
+
     def show(reports: list[MissingActionsReport]) -> None:
         if window.context.app is app:
             hide_missing_actions(window)
@@ -58,7 +63,7 @@ def show_missing_actions(window: Any) -> None:
                 if banner.is_for_author and QApplication.activeModalWidget() is None:
                     banner.show_list()
 
-    act(window.context, lambda _progress: app.store.list_missing_actions(), on_done=show, owner=window).hide_progress()
+    act(window.context, load, on_done=show, owner=window).hide_progress()
 
 
 def hide_missing_actions(window: Any) -> None:

@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import bindparam, select
 
-from secretariat.core.i18n import N_
+from secretariat.db.journal_actions import FULLY_SENT_MESSAGE
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.mail.hookspecs import find_mailing_kinds
@@ -65,7 +65,7 @@ class OutboxBase(BaseService):
             kind.on_sent(unit, mailing)
         unit.session.flush()
         if len(unit.row_changes) > change_count and not unit.message:
-            unit.label(N_("“{title}” has been sent in full"), title=mailing.title)
+            unit.label(FULLY_SENT_MESSAGE, title=mailing.title)
 
 
 def format_recipient_names(messages: Collection[Message]) -> str:
