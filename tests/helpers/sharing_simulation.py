@@ -483,15 +483,17 @@ def main(count: int, first_seed: int = 0) -> None:
         root = Path(folder, "history")
         for seed in range(first_seed, first_seed + count):
             root.mkdir()
+            totals["histories"] += 1
             try:
-                totals += History(seed, root).play() + Counter(histories=1)
-            except BaseException as error:
-                error.add_note(f"seed {seed}")
-                raise
+                totals += History(seed, root).play()
+            except Exception:
+                totals["failures"] += 1
+                print(f"{traceback.format_exc()}seed {seed}", file=sys.stderr)
             shutil.rmtree(root)
-            if totals["histories"] % 50 == 0:
-                print(f"{totals['histories']} of {count} histories", file=sys.stderr)
+            if totals["histories"] % 25 == 0:
+                print(f"{totals['histories']} of {count} histories, {totals['failures']} failed", file=sys.stderr)
     print(json.dumps(totals))
+    sys.exit(1 if totals["failures"] else 0)
 
 
 if __name__ == "__main__":
