@@ -28,7 +28,10 @@ _MAX_ROWS = 60  # a larger action is an import or a bulk change, which nobody ty
 _DERIVED_TABLES = frozenset(
     {"attachment", "mailing", "message", "message_file", "roll", "roll_line", "seal", "party_name", "tax_receipt_line"}
 )
-_DERIVED_COLUMNS = frozenset({"due.reference", "due.starts_on", "due.ends_on", "meeting.reference"})
+_DERIVED_COLUMNS = frozenset(
+    {"due.reference", "due.starts_on", "due.ends_on", "meeting.reference", "statute_parameter.name"}
+)
+_DEFAULT_NAME_COLUMNS = {"bank_account": "kind", "finance_category": "key"}  # until the row is renamed
 _FREE_FIELD_COLUMNS = frozenset({"party.extra", "registration.options"})
 _FREE_FIELD_LABELS = {
     "sponsor": N_("Sponsor"),
@@ -37,7 +40,7 @@ _FREE_FIELD_LABELS = {
 }
 # Only these columns are shown: the others hold keys, digests and computed values.
 _COLUMNS_BY_LABEL = {
-    N_("Name"): "name party_id counterparty",
+    N_("Name"): "name party_id counterparty candidate_id receivable_id expense_id",
     N_("First name"): "first_name",
     N_("Last name"): "last_name",
     N_("Short name"): "short_name",
@@ -61,12 +64,12 @@ _COLUMNS_BY_LABEL = {
     N_("IBAN"): "iban",
     N_("BIC"): "bic",
     N_("Account holder"): "account_holder",
-    N_("Headcount"): "count",
-    N_("Person"): "person_id person",
+    N_("Headcount"): "count from_headcount to_headcount",
+    N_("Person"): "person_id person signer",
     N_("Organisation"): "organisation_id organisation_name organisation parent_id",
     N_("Child"): "minor_id",
     N_("Legal guardian"): "guardian_id",
-    N_("Function"): "function",
+    N_("Function"): "function pledge_signature.capacity",
     N_("Role"): "role",
     N_("Category"): "category_id finance_category_id",
     N_("College"): "college_id",
@@ -130,7 +133,10 @@ class TypedValue(NamedTuple):
 
 
 def read_typed_values(version: sqlite3.Connection, entry_id: int) -> tuple[TypedValue, ...]:
-    """Return the values that an entry wrote, row after row, as far as the version's schema can be understood."""
+    """Return the values that an entry wrote, row after row, as far as the version's schema can be understood.
+
+    An action on too many rows gives none.
+    """
     typed: list[TypedValue] = []
     with suppress(sqlite3.Error, ValueError, LookupError):
         reader = _ValueReader(version)
@@ -139,7 +145,7 @@ def read_typed_values(version: sqlite3.Connection, entry_id: int) -> tuple[Typed
             if index == _MAX_ROWS:
                 return ()
             # One form fills several tables, which repeat its name, date and amount.
-            typed += [value for value in values if tables_by_value.setdefault(value, table) is table]
+            typed += [value for value in dict.fromkeys(values) if tables_by_value.setdefault(value, table) is table]
     return tuple(typed)
 
 
@@ -171,13 +177,14 @@ class _ValueReader:
         for column in (column for column in table.c if column.name in after and str(column) not in _DERIVED_COLUMNS):
             old = before.get(column.name)
             new = after[column.name]
+            label = _LABELS.get(str(column)) or _LABELS.get(column.name)
             if str(column) in _FREE_FIELD_COLUMNS:
                 yield from _iter_free_fields(old or {}, new or {})
-            elif column.name in _LABELS and not isinstance(column.type, Json):
+            elif label and not isinstance(column.type, Json):
                 value = from_journal_value(column, new)
                 text = self._format(column, value) if value or old else ""
                 if text or (old and not new):
-                    yield TypedValue(_(_LABELS[column.name]), text)
+                    yield TypedValue(_(label), text)
 
     def _format(self, column: Column[Any], value: Any) -> str:
         if value is None or value == "":
@@ -208,8 +215,10 @@ class _ValueReader:
 
     def _read_name(self, table: Table, row_id: int) -> str:
         row = self._read_row(table, row_id)
-        if name := row.get("name") or row.get("title"):
+        if name := row.get("name") or row.get("title") or row.get("description"):
             return str(name)
+        if default := _DEFAULT_NAME_COLUMNS.get(table.name):
+            return self._format(table.c[default], row.get(default))
         party_id = row.get("person_id") or row.get("party_id")
         return self._read_name(Base.metadata.tables["party"], party_id) if party_id else ""
 

@@ -61,6 +61,7 @@ def test_the_list_gives_the_values_that_were_typed(file: Path, run: Run) -> None
     run("--db", file, "finance", "category", "add", "Partitions", "--kind", "expense")
     theirs = make_colleague_version(file, 222)
     assert run("--db", file, "finance", "expense", "48,50", "--account", "Livret", "--category", "Partitions").code == 0
+    assert run("--db", file, "finance", "income", "5", "--account", "Caisse", "--category", "Subventions").code == 0
     app = open_association(file, load_settings())
     with app.store.write("Record changed") as unit:
         party = unit.get(Party, 1)
@@ -72,6 +73,8 @@ def test_the_list_gives_the_values_that_were_typed(file: Path, run: Run) -> None
     warning = " ".join(run("--db", file, "check").err.split())
     for typed in ("Compte : Livret", "Catégorie : Partitions", "06 12 34 56 78", "Pupitre : Alto", "Rappeler lundi"):
         assert typed in warning
+    assert "Compte : Caisse" in warning
+    assert "Catégorie : Subventions" in warning
 
 
 def test_a_protection_is_listed_only_while_the_file_has_none(file: Path) -> None:
