@@ -13,13 +13,12 @@ from secretariat.features.members.mutations.edit_member import set_departement
 from secretariat.features.members.mutations.households import remove_from_household
 from secretariat.features.members.queries.households import load_guardian, load_housemates, load_wards
 from secretariat.features.members.rules.age import is_adult
-
-_ADDRESS_FIELDS = ("building", "street", "locality", "postcode", "city", "country")
+from secretariat.features.members.rules.field_definitions_and_defaults import ADDRESS_FACTS
 
 
 def get_home_address(party: Party) -> dict[str, str]:
     """Return the fields of a party's main address; empty if it has none."""
-    return {name: getattr(party, name) for name in _ADDRESS_FIELDS} if party.street or party.city else {}
+    return {name: getattr(party, name) for name in ADDRESS_FACTS} if party.street or party.city else {}
 
 
 def move_household(unit: WriteUnit, party: Party, old: dict[str, str], today: date) -> None:
