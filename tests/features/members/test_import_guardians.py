@@ -76,6 +76,8 @@ def test_parents_of_the_same_name_in_other_families_stay_apart(app: Application,
 def test_payer_of_children_becomes_their_guardian_once_accepted(app: Application, tmp_path: Path) -> None:
     report = import_list(app, tmp_path, ORDERS)
     assert [proposal.line for proposal in report.proposals if proposal.is_guardian] == [2]
+    assert report.proposals[1].text.endswith("Chloé Petit et David Petit")
+    assert not any("payeur" in note for note in report.notes)
     assert not load_guardians(app)
     import_list(app, tmp_path, ORDERS, accepts_all=True)
     assert load_guardians(app) == dict.fromkeys(("Chloé", "David"), ("Sophie Roux", "sophie@example.org", ""))

@@ -86,6 +86,7 @@ class FamilyLinks:
         self._guarded = set(load_guardian_ids(session))
         self._guardians: dict[int, int | NewContact] = {}
         self._listed_guardians: dict[int, NewContact] = {}  # as written on each child's line
+        self._ordered_children: set[int] = set()
         self._persons_by_name: dict[str, list[Resident]] = defaultdict(list)
         self.proposals: list[ImportProposal] = []
 
@@ -138,6 +139,7 @@ class FamilyLinks:
         children = [
             self._persons[ref] for ref, cells in lines.items() if self._is_child(ref, columns.get_cell(cells, "rate"))
         ]
+        self._ordered_children = {child.ref for child in children}
         # Parents often type a child's name as the payer's.
         child_names = {name_key(child.first_name + child.last_name) for child in children}
         child_names |= {name_key(child.last_name + child.first_name) for child in children}
@@ -224,13 +226,19 @@ class FamilyLinks:
 
     def _propose_household(self, group: frozenset[int], line: int) -> None:
         persons = sorted((self._persons[ref] for ref in group if ref in self._persons), key=lambda person: person.name)
+        # A brother without a date of birth would pass for the household's adult.
+        others = [
+            person
+            for person in persons
+            if person.ref not in self._ordered_children and person.ref not in self._guardians
+        ]
         guardians = {
             minor: guardian
             for minor in persons
             if is_younger_than(AGE_OF_MAJORITY, minor.born_on, self._today)
             and minor.ref not in self._guarded
             and minor.ref not in self._guardians
-            and (guardian := find_guardian(minor, persons, self._today))
+            and (guardian := find_guardian(minor, others, self._today))
         }
         if self._accepted.get(min(group)) == group and not guardians:
             return

@@ -765,7 +765,11 @@ class MemberImporter:
         if self._categories:
             names = format_list([f"« {name} »" for name in self._categories])
             notes.append(_("New categories: {names}. Choose in Settings whether they vote and pay dues.", names=names))
-        if titles := list_skipped_columns(self._source.table, self._mapping):
+        proposals = [*self._split_proposals, *(self._links.proposals if self._links else ())]
+        titles = list_skipped_columns(self._source.table, self._mapping)
+        if any(proposal.is_guardian for proposal in proposals):
+            titles = [title for title in titles if title not in self._orders.payer_headers]
+        if titles:
             notes.append(_("Columns not imported: {columns}.", columns=", ".join(titles)))
         if minors := self._links.list_minors_without_guardian() if self._links else []:
             notes.append(
@@ -776,7 +780,6 @@ class MemberImporter:
                     names=", ".join(minors[:_MAX_NAMED_MINORS]) + (", etc" if len(minors) > _MAX_NAMED_MINORS else ""),
                 )
             )
-        proposals = [*self._split_proposals, *(self._links.proposals if self._links else ())]
         asks_payments = self._dues is not None and self._mapping.records_dues is not False
         payment_questions = self._dues.list_value_questions() if self._dues and asks_payments else ()
         return ImportReport(

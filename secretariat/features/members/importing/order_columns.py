@@ -37,6 +37,7 @@ class OrderColumns:
             for key, pattern in _HEADERS.items()
             if pattern.fullmatch(title)
         }
+        self.payer_headers = [headers[position] for key, position in self.positions.items() if key.startswith("payer")]
         self._options: dict[str, tuple[int, int]] = {}
         for position, title in enumerate(titles):
             if f"montant {title}" in titles and titles.index(f"montant {title}") not in self.positions.values():
