@@ -29,6 +29,8 @@ _REPEATED_ASSOCIATION = re.compile(r"\bassociation (?=association\b)", re.IGNORE
 _DIGIT_GROUP_SPACE = re.compile(r"(?<=\d) (?=\d)")
 _TELEPHONE = re.compile(r"(?:\+|00)?(\d[\d ./()-]{6,}\d)", re.ASCII)
 _PART_OF_NAME = re.compile(r'[^ ,;()"_]+')
+# Only the start of a long pasted text is searched: SQLite limits the number of conditions and the size of a pattern.
+MAX_SEARCH_LENGTH = 300
 _MAX_JOINED_WORDS = 4  # words that people write as one
 _DROPPED_CATEGORIES = frozenset({"Mn", "Me", "Cf"})
 
@@ -141,14 +143,21 @@ def name_key(text: str) -> str:
     return text.lower() if text.isascii() and text.isalnum() else name_key_from_normalized(normalize(text))
 
 
+@lru_cache(maxsize=8)  # one typed name is compared with every member's
+def _split_name_keys(name: str) -> tuple[str, ...]:
+    return tuple(name_key_from_normalized(part) for part in _PART_OF_NAME.findall(normalize(name)))
+
+
 def list_name_rotations(name: str) -> list[str]:
     """List the name keys of every rotation of a name's parts, starting with the original order."""
-    parts = [name_key_from_normalized(part) for part in _PART_OF_NAME.findall(normalize(name))]
+    parts = _split_name_keys(name)
     return list(dict.fromkeys("".join(parts[index:] + parts[:index]) for index in range(len(parts))))
 
 
 def is_same_name(typed: str, name: str) -> bool:
     """Return whether two names are equal up to rotation, like « guerin hugo » and « Hugo Guérin »."""
+    if sum(map(len, _split_name_keys(typed))) != sum(map(len, _split_name_keys(name))):
+        return False  # without rotating, which would freeze the window on a long pasted text
     one, other = list_name_rotations(typed), list_name_rotations(name)
     return bool(one and other) and (one[0] in other or other[0] in one)
 
@@ -240,7 +249,7 @@ def parse_search_terms(typed: str) -> tuple[str, ...]:
     Grouped digits become one number, words such as « société » are dropped, and a phone number such as « +33
     (0)5.36.49.50.44 » is reduced to its digits.
     """
-    folded = normalize(typed)
+    folded = normalize(typed)[:MAX_SEARCH_LENGTH]
     if telephone := _TELEPHONE.fullmatch(folded):
         return (re.sub(r"\D", "", telephone[1].replace("(0)", "")),)
     together = _DIGIT_GROUP_SPACE.sub("", folded)

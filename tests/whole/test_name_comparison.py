@@ -129,3 +129,8 @@ def test_a_name_is_begun_at_any_of_its_words() -> None:
         "-",
     ]
     assert complete_name("ndiaye", ["Awa N’Diaye", "Gaël Le Goff"]) == "Awa N’Diaye"
+
+
+def test_a_long_pasted_text_is_told_from_a_name_without_rotating_it(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delattr(secretariat.core.text_normalization, "list_name_rotations")
+    assert not is_same_name("mot " * 5000, "Hugo Guérin")

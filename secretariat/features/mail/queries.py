@@ -16,7 +16,7 @@ from sqlalchemy import ColumnElement, Select, bindparam, case, distinct, exists,
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.text_normalization import normalize
+from secretariat.core.text_normalization import MAX_SEARCH_LENGTH, normalize
 from secretariat.db.attachment_chunk_deduplication import assemble_blobs, prefetch_small_blob_pieces
 from secretariat.db.change_journal import journal_change
 from secretariat.db.model_base import Record
@@ -81,7 +81,7 @@ def load_mailings(session: Session, search: str = "", mailing_id: int | None = N
     name = func.coalesce(func.min(case((~Message.is_parent_copy, Message.name))), func.min(Message.name))
     readers = select(Message.mailing_id, name, func.count(distinct(reader))).where(counted)
     recipients = {row[0]: row[1:] for row in session.execute(readers.group_by(Message.mailing_id))}
-    words = normalize(search).split()
+    words = normalize(search)[:MAX_SEARCH_LENGTH].split()
     matching_ids = _search_by_recipient(session, words) | _search_by_subject(session, words) if words else frozenset()
     query = select(Mailing).order_by(Mailing.created_at.desc(), Mailing.id.desc())
     return tuple(

@@ -170,3 +170,8 @@ def test_a_number_that_nobody_has_registers_nobody(keyed: Application) -> None:
     assert keyed.events.identify_card_holder(event_id, "Martin") is None
     with pytest.raises(ValidationError):
         RegisterParticipant(event_id=event_id, name="33")
+
+
+@pytest.mark.parametrize("pasted", ["mot " * 5000, "日" * 30_000], ids=["many words", "one word"])
+def test_a_long_pasted_text_finds_nobody(app: Application, person: tuple[int, int], pasted: str) -> None:
+    assert app.events.search_people(pasted) == ()

@@ -446,3 +446,7 @@ def test_an_address_that_does_not_exist_is_not_used_again_unasked(app: Applicati
 def test_an_address_is_not_dead_for_what_passes_or_blames_the_sender(app: Application, reply: str) -> None:
     _refused(app, reply)
     assert not app.outbox.bounced_addresses()
+
+
+def test_a_long_pasted_text_finds_no_mailing(app: Application) -> None:
+    assert app.outbox.mailings("mot " * 1500) == ()
