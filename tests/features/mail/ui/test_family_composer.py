@@ -4,6 +4,7 @@ from datetime import date, time, timedelta
 from pathlib import Path
 
 import pytest
+from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
 from secretariat.core.routes import Route
@@ -104,3 +105,17 @@ def test_copy_to_the_second_parent_can_be_declined(opened: MainWindow, hands: Si
     assert composer.options.parent_copies.isVisible()
     composer.options.parent_copies.click()
     assert not composer.wants_parent_copies()
+
+
+def test_a_page_count_that_ends_while_another_letter_loads_is_ignored(
+    opened: MainWindow, hands: SimulatedUser, qtbot: QtBot
+) -> None:
+    party_ids = opened.context.opened.members.active_ids()
+    composer = compose(opened, hands, WriteToMembersRoute(party_ids))
+    opened.go_to(WriteToMembersRoute(party_ids[:1]))
+    assert composer.correspondence is None
+    with qtbot.captureExceptions() as errors:
+        composer.page_counter.counted.emit()
+    assert errors == []
+    hands.wait(400)
+    assert len(composer.recipients.selected()) == 1
