@@ -5,9 +5,9 @@ from __future__ import annotations
 from functools import cache
 
 from PySide6.QtCore import QByteArray, QRectF, QSize, Qt
-from PySide6.QtGui import QGuiApplication, QIcon, QPainter, QPixmap
+from PySide6.QtGui import QAction, QGuiApplication, QIcon, QPainter, QPixmap
 from PySide6.QtSvg import QSvgRenderer
-from PySide6.QtWidgets import QAbstractButton, QApplication, QWidget
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLineEdit, QWidget
 
 from secretariat.core.resources import read_icon_svg
 from secretariat.ui import theme
@@ -50,6 +50,30 @@ def set_icon(button: QAbstractButton, name: str, token: str = "", size: int = 16
     button.setProperty("icon_on", on_token)
     button.setProperty("icon_size", size)
     refresh_icon(button)
+
+
+class FieldIcon(QAction):
+    """Add to a text field an icon that follows the theme.
+
+    Qt can create such an action itself, but PySide may then invalidate its wrapper while the field is still in use.
+    """
+
+    def __init__(
+        self,
+        field: QLineEdit,
+        name: str,
+        size: int = 16,
+        position: QLineEdit.ActionPosition = QLineEdit.ActionPosition.LeadingPosition,
+    ) -> None:
+        super().__init__(field)
+        self._name = name
+        self._size = size
+        self._recolour()
+        field.addAction(self, position)
+        theme.current().changed.connect(self._recolour)
+
+    def _recolour(self) -> None:
+        self.setIcon(icon(self._name, "text2", self._size))
 
 
 @theme.on_restyle

@@ -9,10 +9,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import shiboken6
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from PySide6.QtCore import QEvent, QPoint, Qt
-from PySide6.QtGui import QFocusEvent, QMouseEvent
+from PySide6.QtGui import QFocusEvent, QIcon, QMouseEvent
 from PySide6.QtWidgets import QApplication, QLineEdit, QPlainTextEdit, QWidget
 from pytestqt.qtbot import QtBot
 
@@ -395,3 +396,13 @@ def test_hovering_over_the_last_visible_option_keeps_it_under_the_pointer(qtbot:
     qtbot.keyClick(view, Qt.Key.Key_End)
     assert view.viewport().rect().contains(view.visualRect(view.currentIndex()).center())
     field.hidePopup()
+
+
+def test_a_fields_icon_follows_the_theme_after_pyside_dropped_its_wrappers(qtbot: QtBot, app_theme: Theme) -> None:
+    field = SearchField("Nom")
+    qtbot.addWidget(field)
+    # PySide does this to the objects that Qt created, when it releases the wrapper of one of their ancestors.
+    shiboken6.invalidate(field)
+    field.actions()[0].setIcon(QIcon())
+    app_theme.changed.emit()
+    assert not field.actions()[0].icon().isNull()

@@ -21,7 +21,7 @@ from secretariat.core.date_parsing_and_holidays import (
 )
 from secretariat.core.i18n import _, get_language
 from secretariat.ui import theme
-from secretariat.ui.icons import icon
+from secretariat.ui.icons import FieldIcon
 from secretariat.ui.widgets.basic_controls import column
 from secretariat.ui.widgets.count_and_money_fields import ValueEdit
 
@@ -38,11 +38,10 @@ class DateEdit(ValueEdit[date]):
         super().__init__(parent)
         self._tense, self._today = tense, today
         self.setPlaceholderText(_("dd/mm/yyyy"))
-        self._calendar_action = self.addAction(icon("calendar", "text2"), QLineEdit.ActionPosition.TrailingPosition)
+        self._calendar_action = FieldIcon(self, "calendar", position=QLineEdit.ActionPosition.TrailingPosition)
         self._calendar_action.setToolTip(_("Choose in the calendar"))
         self._calendar_action.triggered.connect(self.open_calendar)
         self.set_value(day)
-        theme.current().changed.connect(self._recolour)
 
     def minimumSizeHint(self) -> QSize:
         """Leave space for a full date next to the button, because a clipped year is misread."""
@@ -106,9 +105,6 @@ class DateEdit(ValueEdit[date]):
         if not self.isReadOnly():
             self.set_value(day)
             self.value_changed.emit(day)
-
-    def _recolour(self) -> None:
-        self._calendar_action.setIcon(icon("calendar", "text2"))
 
 
 class TimeEdit(ValueEdit[time]):

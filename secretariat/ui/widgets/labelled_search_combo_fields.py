@@ -12,9 +12,8 @@ from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QComboBox, QLineEdit, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.ui import theme
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.icons import icon
+from secretariat.ui.icons import FieldIcon
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import KeyCap, ThemedIcon, column, label, row, set_shown
 
@@ -131,10 +130,9 @@ class SearchField(QLineEdit):
         if quiet:
             self.setProperty("quiet", True)
         self._cap = KeyCap(key, parent=self) if key else None
-        self._lens = self.addAction(icon("search", "text2"), QLineEdit.ActionPosition.LeadingPosition)
+        FieldIcon(self, "search")
         self._debounce = make_debounce_timer(self, delay, self._emit_search)
         self.textChanged.connect(self._on_text_changed)
-        theme.current().changed.connect(self._recolour)
         if key and scope is not None:
             shortcut = QShortcut(QKeySequence(key), scope)
             shortcut.activated.connect(self.take_focus)
@@ -205,9 +203,6 @@ class SearchField(QLineEdit):
 
     def _emit_search(self) -> None:
         self.searched.emit(self.text())
-
-    def _recolour(self) -> None:
-        self._lens.setIcon(icon("search", "text2"))
 
 
 class ComboField(QComboBox):

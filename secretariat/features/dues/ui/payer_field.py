@@ -32,7 +32,7 @@ from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_search_field import format_payer_label, matches_word_prefixes
 from secretariat.ui import theme
-from secretariat.ui.icons import icon
+from secretariat.ui.icons import FieldIcon
 from secretariat.ui.widgets.basic_controls import KeyCap, column, divider_line, label, row
 from secretariat.ui.widgets.text_list import TextList
 
@@ -145,7 +145,7 @@ class PayerNameEdit(QLineEdit):
         self._matches: list[PayerChoice] = []
         self.choice: PayerChoice | None = None
         self.setPlaceholderText(_("Name or number"))
-        self._icon_action = self.addAction(icon("people", "text2"), QLineEdit.ActionPosition.LeadingPosition)
+        FieldIcon(self, "people")
         self._frame = QFrame(screen)
         self._frame.setProperty("popup", True)
         self._frame.hide()
@@ -170,13 +170,9 @@ class PayerNameEdit(QLineEdit):
         self.proposals.selectionModel().currentChanged.connect(self._announce_proposal)
         self.textEdited.connect(self._on_text_edited)
         self.destroyed.connect(self._frame.deleteLater)
-        theme.current().changed.connect(self._recolour)
 
     def _announce_proposal(self, index: QModelIndex) -> None:
         self.setAccessibleDescription(index.data() or "")
-
-    def _recolour(self) -> None:
-        self._icon_action.setIcon(icon("people", "text2"))
 
     @property
     def party_id(self) -> int | None:

@@ -15,9 +15,9 @@ from secretariat.features.events.rows import ParticipantSuggestion, Registration
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import is_participant_list
 from secretariat.features.events.ui.participant_actions import ParticipantMenuEntry
-from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui import badge_and_gauge_painting
 from secretariat.ui.barcode_scanner import set_accepts_scans
-from secretariat.ui.icons import icon
+from secretariat.ui.icons import FieldIcon, icon
 from secretariat.ui.permissions import get_permission, restrict
 from secretariat.ui.screen_reader import announce
 from secretariat.ui.theme import set_prop
@@ -35,8 +35,7 @@ class ScanField(QLineEdit):
         super().__init__(parent)
         set_prop(self, large=True)
         set_accepts_scans(self)
-        self._scan = self.addAction(icon("scan", "text2", 18), QLineEdit.ActionPosition.LeadingPosition)
-        theme.current().changed.connect(self._recolour)
+        FieldIcon(self, "scan", 18)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Clear the field on Escape, and signal the Down key or a pasted participant list."""
@@ -53,9 +52,6 @@ class ScanField(QLineEdit):
             self.down_pressed.emit()
             return
         super().keyPressEvent(event)
-
-    def _recolour(self) -> None:
-        self._scan.setIcon(icon("scan", "text2", 18))
 
 
 class CheckInResultBanner(QFrame):

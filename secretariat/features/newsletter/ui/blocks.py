@@ -22,12 +22,11 @@ from secretariat.features.newsletter.rows import BlockRow, IssueDetail, Newcomer
 from secretariat.features.newsletter.rules import STANDARD_BLOCKS
 from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.newsletter.text import format_programme_date
-from secretariat.ui import theme
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.ensure_visible import scroll_into_view
-from secretariat.ui.icons import icon
+from secretariat.ui.icons import FieldIcon
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     ThemedIcon,
@@ -580,9 +579,8 @@ class TenderLinkField(QLineEdit):
         super().__init__()
         with_accessible_name(self, _("Paste the link to a call for tenders…"))
         self.setPlaceholderText(self.accessibleName())
-        self._icon_action = self.addAction(icon("link", "text2"), QLineEdit.ActionPosition.LeadingPosition)
+        FieldIcon(self, "link")
         self.returnPressed.connect(self._submit)
-        theme.current().changed.connect(self._recolour)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Submit a link as soon as it is pasted."""
@@ -590,9 +588,6 @@ class TenderLinkField(QLineEdit):
             self.submitted.emit(link)
         else:
             super().keyPressEvent(event)
-
-    def _recolour(self) -> None:
-        self._icon_action.setIcon(icon("link", "text2"))
 
     def _submit(self) -> None:
         text = self.text().strip()

@@ -33,9 +33,8 @@ from secretariat.features.meetings.live_meeting.rules import Elector
 from secretariat.features.meetings.text import format_representative
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import ENTER_KEYS, PeopleList, PersonLine
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import SHORTCUT_LETTERS
-from secretariat.ui import theme
 from secretariat.ui.barcode_scanner import set_accepts_scans
-from secretariat.ui.icons import icon
+from secretariat.ui.icons import FieldIcon
 from secretariat.ui.widgets.basic_controls import column, label
 
 MAX_NUMBERED_RESULTS = 9
@@ -253,8 +252,7 @@ class VoterSearchField(QLineEdit):
         self.takes_digit: Callable[[int], bool] = lambda _digit: False
         if large:
             self.setProperty("large", True)
-            self._scan = self.addAction(icon("scan", "text2", 18), QLineEdit.ActionPosition.LeadingPosition)
-            theme.current().changed.connect(self._recolour)
+            FieldIcon(self, "scan", 18)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Emit a signal for Enter, Down, Escape and shortcut digits; Escape first clears any text."""
@@ -272,9 +270,6 @@ class VoterSearchField(QLineEdit):
             self.digit.emit(int(text))
         else:
             super().keyPressEvent(event)
-
-    def _recolour(self) -> None:
-        self._scan.setIcon(icon("scan", "text2", 18))
 
 
 class VoterPicker(QWidget):

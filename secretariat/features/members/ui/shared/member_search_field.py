@@ -16,8 +16,7 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
 from secretariat.core.text_normalization import name_key, parse_search_terms, search_key, starts_name_words
 from secretariat.features.members.rows import PayerRow
-from secretariat.ui import theme
-from secretariat.ui.icons import icon
+from secretariat.ui.icons import FieldIcon
 from secretariat.ui.widgets.autocomplete import MAX_RANKED_MATCHES, make_completer
 
 _MAX_SUGGESTIONS = 12
@@ -60,14 +59,10 @@ class PayerEdit(QLineEdit):
         completer.setMaxVisibleItems(_MAX_SUGGESTIONS)
         self.setCompleter(completer)
         self.setPlaceholderText(_("Name or number"))
-        self._icon_action = self.addAction(icon("people", "text2"), QLineEdit.ActionPosition.LeadingPosition)
+        FieldIcon(self, "people")
         self.textEdited.connect(self._update_suggestions)
         completer.activated[QModelIndex].connect(self._on_activated)  # type: ignore[index]
         completer.highlighted[QModelIndex].connect(self._on_highlighted)  # type: ignore[index]
-        theme.current().changed.connect(self._recolour)
-
-    def _recolour(self) -> None:
-        self._icon_action.setIcon(icon("people", "text2"))
 
     def set_payers(self, payers: Sequence[PayerRow]) -> None:
         """Set the members to suggest, keeping the current choice."""
