@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import io
 import json
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from secretariat.application import Application
 from secretariat.application.integrity_checks import build_integrity_report
@@ -15,6 +15,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.db.change_journal import journal_change
 from secretariat.db.errors import UndoConflictError
 from secretariat.db.undo import NothingToUndoError
+from secretariat.features.association.models import Association
 from secretariat.features.meetings.commands import RecordPresence, SaveDocument, SaveMinutes
 from secretariat.features.meetings.minute_book.models import Seal
 from secretariat.features.meetings.minute_book.rules import compute_chain_fingerprint, to_canonical_json
@@ -109,6 +110,18 @@ def test_finishing_records_that_the_meeting_took_place(app: Application, clock: 
     app.meetings.end_meeting(off, MeetingState.CANCELLED)
     with pytest.raises(MinutesStateError, match="annulée"):
         app.minute_book.finish(off)
+
+
+def test_another_time_zone_alters_no_entry_but_another_date_does(app: Application, clock: FixedClock) -> None:
+    sealed(app, clock)
+    for zone in ("Pacific/Pago_Pago", "Pacific/Kiritimati"):  # never on the same day
+        with app.store.write("Time zone") as unit:
+            unit.session.scalars(select(Association)).one().time_zone = zone
+        assert app.minute_book.verify() is None
+    (entry,) = app.minute_book.entries()
+    with app.store.engine.execution_options(secretariat_write=True).begin() as connection:
+        connection.execute(update(Seal).values(sealed_at=entry.sealed_at - timedelta(days=3)))
+    assert "sa date a été modifié" in str(app.minute_book.verify())
 
 
 def test_versions_end_with_their_fingerprint_and_are_numbered_and_chained(app: Application, clock: FixedClock) -> None:

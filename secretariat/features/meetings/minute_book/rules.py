@@ -7,7 +7,7 @@ import json
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
 from secretariat.core.errors import UserError
@@ -73,6 +73,7 @@ class ChainLink:
     facts: Mapping[str, Any] | None
     is_marked: bool
     has_annexes: bool = True
+    sealed_at: datetime | None = None
 
     @property
     def name(self) -> str:
@@ -168,7 +169,8 @@ def _find_flaw(link: ChainLink, previous: str, previous_pdf: str) -> str | None:
     content = json.loads(link.content)
     if content["previous_pdf"] != previous_pdf:
         return N_("{paper}: the PDF of the previous entry was replaced.")
-    if any(content.get(name) != value for name, value in link.stated.items()):
+    has_its_date = link.sealed_at is None or _is_local_date(content.get("sealed_on", ""), link.sealed_at)
+    if not has_its_date or any(content.get(name) != value for name, value in link.stated.items()):
         return N_("{paper}: its number, title or date was changed.")
     if not link.pdf_found:
         return N_("{paper}: the archived PDF is missing.")
@@ -186,6 +188,12 @@ def _find_flaw(link: ChainLink, previous: str, previous_pdf: str) -> str | None:
     if "body" in stored["minutes"] and not matches_sealed_facts({"minutes": stored["minutes"]}, link.facts):
         return N_("{paper}: the text of the minutes was changed.")
     return None if matches_sealed_facts(stored, link.facts) else N_("{paper}: the meeting’s records were changed.")
+
+
+def _is_local_date(iso_date: str, moment: datetime) -> bool:
+    """Return whether a moment falls on a date in some time zone: the association may have changed its own since."""
+    utc = moment.astimezone(UTC)
+    return iso_date in [(utc + timedelta(hours=offset)).date().isoformat() for offset in (-12, 0, 14)]
 
 
 def matches_sealed_facts(sealed: Mapping[str, Any], snapshot: Mapping[str, Any]) -> bool:

@@ -6,7 +6,6 @@ import hashlib
 import json
 from functools import cache
 from typing import Any
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -14,7 +13,6 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_change, load_row_changes
-from secretariat.features.association import queries as association_queries
 from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
 from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
 from secretariat.features.meetings.minute_book.rules import ChainLink, SealKind, compute_chain_fingerprint
@@ -25,7 +23,6 @@ from secretariat.features.meetings.short_minutes.queries import build_signed_fac
 
 def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[ChainLink, ...]]:
     """Load the hash chains to verify, as ``(seals by number, signed documents in signing order)``."""
-    zone = ZoneInfo(association_queries.load_time_zone(session))
     last_digests: dict[int, str] = {}
     for model in (SignedDocument, Seal):
         versions = select(model.meeting_id, model.pdf_digest).where(model.kind != SealKind.ERRATUM)
@@ -58,6 +55,7 @@ def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[Cha
             meeting=f"{meeting.title}, {meeting.reference}",
             pdf_found=hash_attachment(document.pdf_digest),
             stated={"kind": document.kind.value, "meeting_id": document.meeting_id, **stated},
+            sealed_at=document.sealed_at if isinstance(document, Seal) else None,
             facts=load_facts(document, meeting),
             is_marked=state is MinutesState.SEALED if isinstance(document, Seal) else state in LOCKED_MINUTES,
             has_annexes=all(hash_attachment(digest) == digest for digest in annexes),
@@ -65,10 +63,7 @@ def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[Cha
 
     seals = []
     for seal in session.scalars(select(Seal).order_by(Seal.number)).all():
-        sealed_on = seal.sealed_at.astimezone(zone).date().isoformat()
-        seals.append(
-            build_link(seal, seal.number, {"number": seal.number, "title": seal.title, "sealed_on": sealed_on})
-        )
+        seals.append(build_link(seal, seal.number, {"number": seal.number, "title": seal.title}))
     numbers = {link.pdf_digest: link.number for link in seals}
     signed = []
     for document in session.scalars(select(SignedDocument).order_by(SignedDocument.id)).all():
