@@ -15,10 +15,12 @@ from secretariat.features.members.queries.households import load_guardian, load_
 from secretariat.features.members.rules.age import is_adult
 from secretariat.features.members.rules.field_definitions_and_defaults import ADDRESS_FACTS
 
+_HOME_FIELDS = tuple(name for name in ADDRESS_FACTS if name not in ("name", "attention"))
+
 
 def get_home_address(party: Party) -> dict[str, str]:
     """Return the fields of a party's main address; empty if it has none."""
-    return {name: getattr(party, name) for name in ADDRESS_FACTS} if party.street or party.city else {}
+    return {name: getattr(party, name) for name in _HOME_FIELDS} if party.street or party.city else {}
 
 
 def move_household(unit: WriteUnit, party: Party, old: dict[str, str], today: date) -> None:
