@@ -31,7 +31,6 @@ logger = logging.getLogger("secretariat")
 
 _SETTLED_STATES = SENT_STATES | UNDELIVERED_STATES
 _LEFT_STATES = SENT_STATES | {MessageState.SENDING, MessageState.UNCERTAIN}
-_OUTCOME_COLUMNS = ("state", "state_at", "attempts", "next_at", "reply", "sent_on", "returned_on", "return_reason")
 
 
 class RecoveryActions(OutboxBase):
@@ -128,10 +127,14 @@ class _MailCopier:
 
     def _copy_outcome(self, theirs: Message, message: Message) -> None:
         if theirs.state in _SETTLED_STATES and message.state not in _SETTLED_STATES:
-            for name in _OUTCOME_COLUMNS:
-                setattr(message, name, getattr(theirs, name))
-            if not message.address:  # it was erased, and a reply may quote it
-                message.reply = ""
+            message.state = theirs.state
+            message.state_at = theirs.state_at
+            message.attempts = theirs.attempts
+            message.next_at = theirs.next_at
+            message.sent_on = theirs.sent_on
+            message.returned_on = theirs.returned_on
+            message.return_reason = theirs.return_reason
+            message.reply = theirs.reply if message.address else ""  # a reply may quote an erased address
         elif theirs.state in _LEFT_STATES and message.state in IN_PROGRESS_STATES:
             message.state = MessageState.UNCERTAIN
 
