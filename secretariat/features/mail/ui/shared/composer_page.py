@@ -226,7 +226,7 @@ class BaseComposerPage(Page):
         self.message.stepped.connect(self.step)
         self.message.sender_details_requested.connect(self.ask_sender_details)
         self.message.versions.chosen.connect(self._show_version)
-        self.page_counter.counted.connect(self._on_pages_counted)
+        self.page_counter.counted.connect(self._update_footer)
         self.foot.test_requested.connect(self.send_test)
         self.foot.send_requested.connect(self.send)
         for keys, call in (
@@ -370,10 +370,6 @@ class BaseComposerPage(Page):
         )
         self._update_footer()
         self.refresh_preview()
-
-    def _on_pages_counted(self) -> None:
-        if self.correspondence is not None:  # the count of one letter may end while the next one loads
-            self._update_footer()
 
     def _update_footer(self) -> None:
         if self.correspondence is None:  # the page count of the previous letters may arrive during a load
