@@ -28,7 +28,7 @@ def test_a_planted_error_is_found_and_replayed(tmp_path: Path) -> None:
     assert main(["new", str(start), "--name", "Essai"]) == 0
     player = ("-c", PLAYER_WITH_A_PLANTED_ERROR)
     session = Session(tmp_path / "first")
-    session.play(start, seed=1, count=2, player=player)
+    session.play(start, seed=1, count=1, player=player)
     (finding,) = session.list_findings()
     assert finding.action_number == 1
     assert "ZeroDivisionError: planted" in finding.trace

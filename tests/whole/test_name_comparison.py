@@ -55,7 +55,6 @@ ON_THE_SPOT = re.compile(
 )
 # How many lines of each file may.
 ALLOWED = {
-    secretariat.core.text_normalization: 1,
     # Names of domains, categories, activities, fields, lists, scales, accounts, tariffs and sheets.
     secretariat.features.bank.cli: 1,
     secretariat.features.member_directory.cli: 3,

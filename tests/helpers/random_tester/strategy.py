@@ -48,7 +48,7 @@ class Strategy:
         self._next_visit = min(self._next_visit + _PATIENCE_PER_SAVE, self._visited_at + _MAX_VISIT_LENGTH)
 
     def choose(self, number: int, main: MainWindow, front: QWidget, controls: Controls) -> Action:
-        if number == self._count - 1:
+        if number > 0 and number == self._count - 1:
             action = Action("theme", "dark")
         elif number >= self._next_visit:
             self._visited_at = number
