@@ -35,7 +35,6 @@ from secretariat.db.file_lineage_check import (
 from secretariat.db.journal_actions import (
     FULLY_SENT_MESSAGE,
     KEY_CHANGED_MESSAGE,
-    LEGALLY_NUMBERED_TABLES,
     PROTECTED_MESSAGE,
     REENTERED_MESSAGE,
     RESTORED_MESSAGE,
@@ -45,6 +44,7 @@ from secretariat.db.journal_actions import (
     count_sent_mail,
     find_reentered,
     find_same_number,
+    list_legally_numbered_tables,
     read_action_values,
 )
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
@@ -287,7 +287,7 @@ def _build_report(
                 (other.name, other.cents, other.day) != (record.name, record.cents, record.day) for other in others
             ):
                 duplicates.append(DuplicateNumber(record, others[0]))
-    duplicates.sort(key=lambda duplicate: duplicate.lost.table not in LEGALLY_NUMBERED_TABLES)
+    duplicates.sort(key=lambda duplicate: duplicate.lost.table not in list_legally_numbered_tables())
     to_redo = _select_to_redo(current, actions)
     return MissingActionsReport(
         actions=tuple(_add_typed_values(version_file, to_redo)),

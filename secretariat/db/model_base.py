@@ -1,9 +1,8 @@
 """Define the base class of ORM models, with ids that are never reused and a version column."""
 
-from collections.abc import Mapping
 from typing import Any, ClassVar
 
-from sqlalchemy import MetaData
+from sqlalchemy import Column, MetaData
 from sqlalchemy.orm import DeclarativeBase, Mapped, declared_attr, mapped_column
 from sqlalchemy.types import TypeEngine
 
@@ -23,6 +22,27 @@ NAMING_CONVENTION = {
 ANNOUNCED: dict[str, object] = {"is_announced": True}
 """Column ``info`` for values that were announced to people, who must be notified of changes."""
 
+DERIVED: dict[str, object] = {"is_derived": True}
+"""Column ``info`` for values that look typed, but that the program computes."""
+
+DEFAULT_NAME: dict[str, object] = {"is_default_name": True}
+"""Column ``info`` for the choice whose label names a row until it is renamed."""
+
+FREE_FIELDS: dict[str, object] = {"has_free_fields": True}
+"""Column ``info`` for the values of the fields that the association has named itself."""
+
+TYPED_UNSIGNED: dict[str, object] = {"is_typed_unsigned": True}
+"""Column ``info`` for an amount that is typed without a sign, and stored as negative for an expense."""
+
+
+def needs(permission: Permission) -> dict[str, object]:
+    """Build the ``info`` of a column whose update needs another permission than its table."""
+    return {"permission": permission}
+
+
+def has_mark(column: Column[Any], mark: dict[str, object]) -> bool:
+    return column.info.items() >= mark.items()
+
 
 class Base(DeclarativeBase):
     """Share one metadata among all tables, with the same constraint names on every database."""
@@ -38,7 +58,7 @@ class Record(Base):
     Subclasses may share a table that has a ``kind`` column: each class gives its value as ``__identity__``.
 
     A change needs the permission of the model's feature, unless ``__permission__`` or, for an update,
-    ``__column_permissions__`` gives another. An action that changes a row may also change rows of the models in its
+    a column's ``needs`` gives another. An action that changes a row may also change rows of the models in its
     ``__side_effects__``, whatever they need; ``__caused_by__`` says the same from the other side (decision 074).
     """
 
@@ -48,10 +68,11 @@ class Record(Base):
     # the message that names its number.
     __details__: ClassVar[str] = ""
     __number_label__: ClassVar[str] = ""
+    __has_legal_number__: ClassVar[bool] = False  # the law forbids giving the same number twice
+    __is_derived__: ClassVar[bool] = False  # the program fills the table from what was typed elsewhere
     __extra__: ClassVar[tuple[Any, ...]] = ()
     __identity__: ClassVar[str | None] = None
     __permission__: ClassVar[Permission | None] = None
-    __column_permissions__: ClassVar[Mapping[str, Permission]] = {}
     __side_effects__: ClassVar[tuple[type, ...]] = ()
     __caused_by__: ClassVar[tuple[type, ...]] = ()
 
@@ -81,6 +102,12 @@ class Record(Base):
     def list_announced_columns(cls) -> tuple[str, ...]:
         """Return the names of the columns marked ``ANNOUNCED``, whose changes people must be notified of."""
         return tuple(column.name for column in cls.__table__.columns if column.info.items() >= ANNOUNCED.items())
+
+    @classmethod
+    def get_column_permission(cls, name: str) -> Permission | None:
+        """Return the permission that a column ``needs``, if it declares one."""
+        column = cls.__table__.columns.get(name)
+        return None if column is None else column.info.get("permission")
 
     @declared_attr.directive
     def __mapper_args__(cls) -> dict[str, Any]:

@@ -33,7 +33,7 @@ def find_needed_permission(changes: Collection[RowChange], written_tables: Itera
             return Permission.ADMINISTRATION
         default = get_declared_permission(model) or Permission.ADMINISTRATION
         columns = change.after if change.operation == "update" and change.after else ("id",)
-        needed.setdefault(model, set()).update(model.__column_permissions__.get(name, default) for name in columns)
+        needed.setdefault(model, set()).update(model.get_column_permission(name) or default for name in columns)
     permissions = {
         permission
         for model, of_model in needed.items()

@@ -17,22 +17,13 @@ from secretariat.core import locale_formatting as formatting
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.db.change_journal import from_journal_value, unpack_row_values
 from secretariat.db.column_types import Cents, EnumType, Json
-from secretariat.db.model_base import Base
+from secretariat.db.model_base import DEFAULT_NAME, DERIVED, FREE_FIELDS, TYPED_UNSIGNED, Base, Record, has_mark
 
 _CHANGES = (
     "SELECT table_name, first_id, last_id, operation, before, after FROM journal_change"
     " WHERE entry_id = ? AND operation != 'delete' ORDER BY id"
 )
 _MAX_ROWS = 60  # a larger action is an import or a bulk change, which nobody types again row by row
-# The program fills these tables from what was typed elsewhere.
-_DERIVED_TABLES = frozenset(
-    {"attachment", "mailing", "message", "message_file", "roll", "roll_line", "seal", "party_name", "tax_receipt_line"}
-)
-_DERIVED_COLUMNS = frozenset(
-    {"due.reference", "due.starts_on", "due.ends_on", "meeting.reference", "statute_parameter.name"}
-)
-_DEFAULT_NAME_COLUMNS = {"bank_account": "kind", "finance_category": "key"}  # until the row is renamed
-_FREE_FIELD_COLUMNS = frozenset({"party.extra", "registration.options"})
 _FREE_FIELD_LABELS = {
     "sponsor": N_("Sponsor"),
     "second_email": N_("Second e-mail"),
@@ -155,13 +146,15 @@ class _ValueReader:
         association = version.execute("SELECT currency, time_zone FROM association").fetchall()[0]
         self._currency = association[0]
         self._zone = ZoneInfo(association[1])
+        models = [mapper.class_ for mapper in Base.registry.mappers if issubclass(mapper.class_, Record)]
+        self._typed_tables = {model.__tablename__ for model in models if not model.__is_derived__}
 
     def iter_rows(self, entry_id: int) -> Iterator[tuple[Table, list[TypedValue]]]:
         """Yield the values of each row that an entry added or changed."""
         changes = self._version.execute(_CHANGES, (entry_id,)).fetchall()
         for name, first_id, last_id, operation, before, after in changes:
             table = Base.metadata.tables.get(name)
-            if table is None or name in _DERIVED_TABLES:
+            if table is None or name not in self._typed_tables:
                 continue
             if operation == "block":  # the journal only has the ids of a bulk insert
                 for row_id in range(first_id, last_id + 1):
@@ -174,11 +167,11 @@ class _ValueReader:
                 yield table, values
 
     def _iter_values(self, table: Table, before: dict[str, Any], after: dict[str, Any]) -> Iterator[TypedValue]:
-        for column in (column for column in table.c if column.name in after and str(column) not in _DERIVED_COLUMNS):
+        for column in (column for column in table.c if column.name in after and not has_mark(column, DERIVED)):
             old = before.get(column.name)
             new = after[column.name]
             label = _LABELS.get(str(column)) or _LABELS.get(column.name)
-            if str(column) in _FREE_FIELD_COLUMNS:
+            if has_mark(column, FREE_FIELDS):
                 yield from _iter_free_fields(old or {}, new or {})
             elif label and not isinstance(column.type, Json):
                 value = from_journal_value(column, new)
@@ -201,9 +194,8 @@ class _ValueReader:
             case Decimal() if "percent" in column.name:
                 return formatting.format_number(value)
             case Decimal():
-                # The book stores an expense as a negative amount, but it is typed without a sign.
-                is_signed = column.table.name not in ("payment", "split")
-                return formatting.format_money(value if is_signed else abs(value), self._currency)
+                amount = abs(value) if has_mark(column, TYPED_UNSIGNED) else value
+                return formatting.format_money(amount, self._currency)
             case datetime():
                 local = value.replace(tzinfo=value.tzinfo or UTC).astimezone(self._zone)
                 return formatting.format_date_and_time(local.date(), local.time())
@@ -217,8 +209,9 @@ class _ValueReader:
         row = self._read_row(table, row_id)
         if name := row.get("name") or row.get("title") or row.get("description"):
             return str(name)
-        if default := _DEFAULT_NAME_COLUMNS.get(table.name):
-            return self._format(table.c[default], row.get(default))
+        for column in table.c:
+            if has_mark(column, DEFAULT_NAME):
+                return self._format(column, row.get(column.name))
         party_id = row.get("person_id") or row.get("party_id")
         return self._read_name(Base.metadata.tables["party"], party_id) if party_id else ""
 

@@ -31,7 +31,6 @@ def test_every_table_declares_its_permission() -> None:
     models = [mapper.class_ for mapper in Base.registry.mappers]
     assert [model.__name__ for model in models if get_declared_permission(model) is None] == []
     assert set(Base.metadata.tables) == {model.__tablename__ for model in models} | SUPPORT_TABLES
-    assert all(name in model.__table__.c for model in models for name in model.__column_permissions__)
 
 
 def test_undeclared_table_is_only_for_the_full_role() -> None:

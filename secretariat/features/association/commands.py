@@ -136,7 +136,7 @@ class CompleteSender:
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
-        check.collapse_spaces("street", "postcode", "city", "email", "signatory", "title")
+        check.collapse_all_spaces()
         check.parse("postcode", lambda text: check_postcode(text, self.territory.value))
         check.parse("email", check_email)
         if self.signatory:

@@ -10,7 +10,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.roles import Permission, Role
 from secretariat.db.column_types import EnumType, Json, JsonOrNone
-from secretariat.db.model_base import Record
+from secretariat.db.model_base import DERIVED, Record, needs
 from secretariat.db.personal_data import (
     LegalRetention,
     PersonalDataSpec,
@@ -25,13 +25,6 @@ class Association(Record):
     """Store the single association of a file (id 1)."""
 
     __tablename__ = "association"
-    __column_permissions__ = {  # noqa: RUF012
-        "enabled_features": Permission.ADMINISTRATION,
-        "accounting_basis": Permission.MONEY,
-        "iban": Permission.MONEY,
-        "bic": Permission.MONEY,
-        "account_holder": Permission.MONEY,
-    }
 
     name: Mapped[str]
     short_name: Mapped[str] = mapped_column(default="")
@@ -52,9 +45,9 @@ class Association(Record):
     territory: Mapped[Territory] = mapped_column(EnumType(Territory), default=Territory.METROPOLE)
     currency: Mapped[str] = mapped_column(default="EUR")
     time_zone: Mapped[str] = mapped_column(default="Europe/Paris")
-    iban: Mapped[str] = mapped_column(default="")
-    bic: Mapped[str] = mapped_column(default="")
-    account_holder: Mapped[str] = mapped_column(default="")
+    iban: Mapped[str] = mapped_column(default="", info=needs(Permission.MONEY))
+    bic: Mapped[str] = mapped_column(default="", info=needs(Permission.MONEY))
+    account_holder: Mapped[str] = mapped_column(default="", info=needs(Permission.MONEY))
     year_kind: Mapped[MembershipYearKind] = mapped_column(
         EnumType(MembershipYearKind), default=MembershipYearKind.CIVIL
     )
@@ -69,12 +62,13 @@ class Association(Record):
     reminder_count: Mapped[int] = mapped_column(default=3)
     season_start_month: Mapped[int] = mapped_column(default=9)  # no longer read (decision 054)
     late_pay_as_guests: Mapped[bool] = mapped_column(default=True)
-    enabled_features: Mapped[list[Any]] = mapped_column(Json, default=list)  # names of optional features
+    # The names of optional features.
+    enabled_features: Mapped[list[Any]] = mapped_column(Json, default=list, info=needs(Permission.ADMINISTRATION))
     member_kind: Mapped[MemberKind] = mapped_column(EnumType(MemberKind), default=MemberKind.BOTH)
     # Members owe their rate without a call in the years from this date on. Set only in an association of persons.
     automatic_dues_from: Mapped[date | None] = mapped_column(default=None)
     # An ``AccountingBasis`` of the ledger feature; by default it follows the kind of members.
-    accounting_basis: Mapped[str | None] = mapped_column(String(32), default=None)
+    accounting_basis: Mapped[str | None] = mapped_column(String(32), default=None, info=needs(Permission.MONEY))
 
 
 class UserAccount(Record):
@@ -112,7 +106,7 @@ class StatuteParameter(Record):
     __extra__ = (UniqueConstraint("meeting_kind", "name", "effective_on"),)
 
     meeting_kind: Mapped[MeetingKind] = mapped_column(EnumType(MeetingKind))
-    name: Mapped[str]
+    name: Mapped[str] = mapped_column(info=DERIVED)
     value: Mapped[Any] = mapped_column(JsonOrNone)
     article: Mapped[str] = mapped_column(default="")
     effective_on: Mapped[date]

@@ -148,8 +148,9 @@ class AssociationService(BaseService):
         """Save the association's address and e-mail, and a signatory, who is added unless one has this name."""
         with self._store.write(N_("Association settings changed")) as unit:
             association = queries.load_association(unit.session)
-            for name in ("street", "postcode", "city", "email"):
-                setattr(association, name, getattr(command, name) or getattr(association, name))
+            for name, value in Association.column_values(command).items():
+                if value and name != Association.territory.key:  # given only to check the postcode
+                    setattr(association, name, value)
             if command.signatory:
                 query = select(AssociationSignatory).where(AssociationSignatory.name == command.signatory)
                 signatory = unit.session.scalar(query) or AssociationSignatory(name=command.signatory)

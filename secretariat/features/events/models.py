@@ -10,7 +10,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission
 from secretariat.db.column_types import Cents, EnumType, Json, NameKeyType, UtcDateTime
-from secretariat.db.model_base import ANNOUNCED, Record
+from secretariat.db.model_base import ANNOUNCED, FREE_FIELDS, Record, needs
 from secretariat.db.personal_data import (
     PersonalDataSpec,
     erased_column,
@@ -100,7 +100,6 @@ class Registration(Record):
     """
 
     __tablename__ = "registration"
-    __column_permissions__ = {"receivable_id": Permission.COMMON}  # noqa: RUF012
     __side_effects__ = _TICKET_DEBTS
     __label__ = N_("Registrations")
 
@@ -124,10 +123,12 @@ class Registration(Record):
     )
     ticket: Mapped[str] = mapped_column(default="")
     tariff: Mapped[str] = mapped_column(default="")
-    options: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    options: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None, info=FREE_FIELDS)
     listed_state: Mapped[RegistrationState | None] = mapped_column(EnumType(RegistrationState), default=None)
     listed_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
-    receivable_id: Mapped[int | None] = mapped_column(ForeignKey("due.id"), default=None, index=True)
+    receivable_id: Mapped[int | None] = mapped_column(
+        ForeignKey("due.id"), default=None, index=True, info=needs(Permission.COMMON)
+    )
 
 
 class EventOption(Record):

@@ -46,6 +46,7 @@ class TaxReceipt(Record):
     """
 
     __tablename__ = "tax_receipt"
+    __has_legal_number__ = True
     __label__ = N_("Tax receipts")
     __details__ = "'', t.number, t.name, t.amount, t.issued_on"
     __number_label__ = N_("Tax receipt {number}")
@@ -76,6 +77,7 @@ class TaxReceiptLine(Record):
     """
 
     __tablename__ = "tax_receipt_line"
+    __is_derived__ = True
 
     receipt_id: Mapped[int] = mapped_column(ForeignKey("tax_receipt.id"), index=True)
     transaction_id: Mapped[int] = mapped_column(Identifier, index=True)

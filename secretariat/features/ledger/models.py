@@ -13,7 +13,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_, _
 from secretariat.db.column_types import Cents, EnumType, Identifier, Json
-from secretariat.db.model_base import Record
+from secretariat.db.model_base import DEFAULT_NAME, DERIVED, TYPED_UNSIGNED, Record
 from secretariat.db.personal_data import (
     LegalRetention,
     PersonalDataSpec,
@@ -48,7 +48,7 @@ class Account(Record):
     __tablename__ = "bank_account"
 
     name: Mapped[str] = mapped_column(default="")
-    kind: Mapped[AccountKind] = mapped_column(EnumType(AccountKind), default=AccountKind.BANK)
+    kind: Mapped[AccountKind] = mapped_column(EnumType(AccountKind), default=AccountKind.BANK, info=DEFAULT_NAME)
     ledger_number: Mapped[str]
     opening_balance: Mapped[Decimal] = mapped_column(Cents, default=ZERO)
     opened_on: Mapped[date | None] = mapped_column(default=None)
@@ -71,7 +71,7 @@ class FinanceCategory(Record):
     __extra__ = (UniqueConstraint("key"),)
 
     name: Mapped[str] = mapped_column(default="")
-    key: Mapped[CategoryKey | None] = mapped_column(EnumType(CategoryKey), default=None)
+    key: Mapped[CategoryKey | None] = mapped_column(EnumType(CategoryKey), default=None, info=DEFAULT_NAME)
     kind: Mapped[CategoryKind] = mapped_column(EnumType(CategoryKind))
     ledger_number: Mapped[str]
     is_hidden: Mapped[bool] = mapped_column(default=False)
@@ -122,7 +122,7 @@ class Receivable(Record):
     kind: Mapped[ReceivableKind] = mapped_column(EnumType(ReceivableKind))
     party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=MERGED_BY_OWN_RULE)
     counterparty: Mapped[str] = mapped_column(default="")
-    reference: Mapped[str]
+    reference: Mapped[str] = mapped_column(info=DERIVED)
     description: Mapped[str] = mapped_column(default="")
     finance_category_id: Mapped[int | None] = mapped_column(ForeignKey("finance_category.id"), index=True)
     event_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), index=True, default=None)
@@ -130,8 +130,8 @@ class Receivable(Record):
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), default=None)
     amount: Mapped[Decimal] = mapped_column(Cents)
     reason: Mapped[str] = mapped_column(default="")
-    starts_on: Mapped[date]
-    ends_on: Mapped[date]
+    starts_on: Mapped[date] = mapped_column(info=DERIVED)
+    ends_on: Mapped[date] = mapped_column(info=DERIVED)
     called_on: Mapped[date]
     due_on: Mapped[date]
     cancelled_on: Mapped[date | None] = mapped_column(default=None)
@@ -207,6 +207,7 @@ class Invoice(Record):
     """
 
     __tablename__ = "invoice"
+    __has_legal_number__ = True
     __caused_by__ = (Membership, MembershipState)
     __label__ = N_("Invoices")
     __details__ = "'', t.number, party.name, t.net + t.tax, t.issued_on"
@@ -262,7 +263,7 @@ class Transaction(Record):
     account_id: Mapped[int | None] = mapped_column(ForeignKey("bank_account.id"), index=True)
     paid_on: Mapped[date]
     booked_on: Mapped[date | None] = mapped_column(default=None)
-    amount: Mapped[Decimal] = mapped_column(Cents)
+    amount: Mapped[Decimal] = mapped_column(Cents, info=TYPED_UNSIGNED)
     description: Mapped[str] = mapped_column(default="")
     party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=MERGED_BY_OWN_RULE)
     payer: Mapped[str] = mapped_column(default="")
@@ -358,7 +359,7 @@ class Split(Record):
     __tablename__ = "split"
 
     transaction_id: Mapped[int] = mapped_column(ForeignKey("payment.id"), index=True)
-    amount: Mapped[Decimal] = mapped_column(Cents)
+    amount: Mapped[Decimal] = mapped_column(Cents, info=TYPED_UNSIGNED)
     receivable_id: Mapped[int | None] = mapped_column(ForeignKey("due.id"), index=True, default=None)
     category_id: Mapped[int | None] = mapped_column(ForeignKey("finance_category.id"), index=True, default=None)
     account_id: Mapped[int | None] = mapped_column(ForeignKey("bank_account.id"), index=True, default=None)

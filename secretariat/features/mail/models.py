@@ -28,6 +28,7 @@ class Mailing(Record):
     """
 
     __tablename__ = "mailing"
+    __is_derived__ = True
 
     kind: Mapped[str] = mapped_column(default="")
     about_table: Mapped[str] = mapped_column(default="")
@@ -54,6 +55,7 @@ class Message(Record):
     """
 
     __tablename__ = "message"
+    __is_derived__ = True
     __label__ = N_("Mail")
 
     mailing_id: Mapped[int] = mapped_column(ForeignKey("mailing.id"), index=True)
@@ -90,6 +92,7 @@ class MessageFile(Record):
     """
 
     __tablename__ = "message_file"
+    __is_derived__ = True
 
     message_id: Mapped[int] = mapped_column(ForeignKey("message.id"), index=True)
     position: Mapped[int]

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission
 from secretariat.db.column_types import EnumType, Json, NormalizedString, UtcDateTime
-from secretariat.db.model_base import ANNOUNCED, Record
+from secretariat.db.model_base import ANNOUNCED, DERIVED, Record
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.rules import (
     AssemblyPart,
@@ -30,7 +30,7 @@ class Meeting(Record):
     __label__ = N_("Meetings")
     __extra__ = (UniqueConstraint("reference"),)
 
-    reference: Mapped[str]
+    reference: Mapped[str] = mapped_column(info=DERIVED)
     body_id: Mapped[int] = mapped_column(ForeignKey("body.id"), index=True)
     kind: Mapped[MeetingKind] = mapped_column(EnumType(MeetingKind))
     title: Mapped[str]
@@ -102,6 +102,7 @@ class Roll(Record):
     """Store the frozen electoral roll of an assembly (AG-14), or the member list of a committee."""
 
     __tablename__ = "roll"
+    __is_derived__ = True
     __extra__ = (UniqueConstraint("meeting_id"),)
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"))
@@ -114,6 +115,7 @@ class RollLine(Record):
     """Store one member of a frozen roll, with their votes or the reasons for having none."""
 
     __tablename__ = "roll_line"
+    __is_derived__ = True
 
     roll_id: Mapped[int] = mapped_column(ForeignKey("roll.id"), index=True)
     # None on a committee roll

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission
 from secretariat.db.column_types import Cents, EnumType, Json, NameKeyType, NormalizedString
-from secretariat.db.model_base import Record
+from secretariat.db.model_base import FREE_FIELDS, Record
 from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.extra_fields import ExtraKind
 
@@ -121,7 +121,7 @@ class Party(Record):
     parent_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, info=FOLLOWS_MERGE)
     channel: Mapped[Channel] = mapped_column(EnumType(Channel), default=Channel.EMAIL)
     notes: Mapped[str] = mapped_column(Text, default="")
-    extra: Mapped[dict[str, Any]] = mapped_column(Json, default=dict)
+    extra: Mapped[dict[str, Any]] = mapped_column(Json, default=dict, info=FREE_FIELDS)
     is_archived: Mapped[bool] = mapped_column(default=False)
 
 
@@ -309,6 +309,7 @@ class PartyName(Record):
     """Store a former name of a party or of a record merged into it, used ``until`` a date if known."""
 
     __tablename__ = "party_name"
+    __is_derived__ = True
 
     party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
     name: Mapped[str]

@@ -133,18 +133,19 @@ class IdentitySection(FormSection):
 
     def _add_finance_fields(self, form: FormWidget) -> None:
         form.add_section(_("Bank"))
-        form.add(
-            "iban", _("IBAN"), QLineEdit(), 8, check=make_field_validator(check_iban, locale_formatting.format_iban)
-        )
-        form.add("bic", _("BIC"), QLineEdit(), 4, check=make_field_validator(check_bic))
+        iban = QLineEdit()
+        bic = QLineEdit()
+        holder = QLineEdit()
+        form.add("iban", _("IBAN"), iban, 8, check=make_field_validator(check_iban, locale_formatting.format_iban))
+        form.add("bic", _("BIC"), bic, 4, check=make_field_validator(check_bic))
         form.add(
             "account_holder",
             _("Name of the account holder"),
-            QLineEdit(),
+            holder,
             12,
             help=_("Copy the name on your bank details if it differs from the association’s name."),
         )
-        restrict(Permission.MONEY, *(form.fields[key].control for key in ("iban", "bic", "account_holder")))
+        restrict(Permission.MONEY, iban, bic, holder)
         form.add(
             "currency",
             _("Currency"),

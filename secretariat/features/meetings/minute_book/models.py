@@ -38,6 +38,7 @@ class Seal(Record):
     """
 
     __tablename__ = "seal"
+    __is_derived__ = True
     __extra__ = (UniqueConstraint("number"), UniqueConstraint("fingerprint"))
 
     number: Mapped[int]
