@@ -37,10 +37,15 @@ def test_only_personal_addresses_of_former_contacts_are_cleared(
         insert("party", id=4, kind="organisation", email="luc@d.fr", extra="{}")
         deleted = {"organisation_id": 4, "person_id": 9, "email": "luc@d.fr"}
         unit.row_changes.append(RowChange("contact", 4, 4, "delete", deleted, None))
+        insert("party", id=5, kind="organisation", email="eve@e.fr", extra="{}")
+    with store.write("Contact added") as unit:
+        unit.kind = "undo"
+        undone = {"organisation_id": 5, "person_id": 9, "email": "eve@e.fr"}
+        unit.row_changes.append(RowChange("contact", 5, 5, "delete", undone, None))
     store.close()
     monkeypatch.undo()
     store = Store.open(file)
     with store.read() as reader:
         emails = reader.session.scalars(sa.text("SELECT email FROM party WHERE id < 9 ORDER BY id")).all()
     store.close()
-    assert emails == ["", "contact@b.fr", "anne@c.fr", ""]
+    assert emails == ["", "contact@b.fr", "anne@c.fr", "", "eve@e.fr"]

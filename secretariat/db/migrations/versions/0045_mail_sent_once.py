@@ -33,8 +33,11 @@ def _clear_emails_of_former_contacts() -> None:
     current = execute(sa.text(f"{contacts} NULL")).all()
     in_use = {(firm_id, email.lower() or emails[person_id]) for firm_id, person_id, email in current}
     former = [tuple(row) for row in execute(sa.text(f"{contacts} NOT NULL"))]
-    # A contact removed on the day of the import is only in the journal.
-    deleted = "SELECT c.before FROM journal_change c WHERE table_name = 'contact' AND operation = 'delete'"
+    # A contact removed on the day of the import is only in the journal. One whose addition was undone never left.
+    deleted = (
+        "SELECT c.before FROM journal_change c JOIN journal_entry e ON e.id = c.entry_id"
+        " WHERE c.table_name = 'contact' AND c.operation = 'delete' AND e.kind != 'undo' AND e.undone_by IS NULL"
+    )
     for packed in execute(sa.text(deleted)).scalars().all():
         if packed and (row := unpack_row_values(bytes(packed))):
             former.append((row.get("organisation_id"), row.get("person_id"), row.get("email") or ""))
