@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Sequence
 from dataclasses import replace
@@ -13,7 +14,9 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.members.rules import Channel
 from secretariat.features.members.rules.family_mail import FamilyMail, format_joint_names, join_family_mail
-from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart
+from secretariat.pdf.letter_content import Letter, LetterList, LetterListItem, LetterParagraphs, LetterPart
+
+_WEB_ADDRESS = re.compile(r"(?i:https?://|\bwww\.)[^\s<]*[^\s<.,)]|\b(?:[\w-]+\.)+[a-z]{2,}/[^\s<]*[^\s<.,)]")
 
 
 def group_addressees(addressees: Iterable[Addressee]) -> list[list[Addressee]]:
@@ -56,6 +59,29 @@ def address_second_parents(emailed: Sequence[Addressee]) -> list[list[Addressee]
         for child in emailed
         if (family := child.family) and family.second_parent_email.casefold() not in served
     )
+
+
+def hide_typed_links(letter: Letter) -> Letter:
+    """Take the web addresses out of a letter's subject, paragraphs and agenda, for a second parent.
+
+    A ballot may be on any site, so its link cannot be told from the others.
+    """
+
+    def hide(text: str) -> str:
+        return _WEB_ADDRESS.sub(_("[link sent to the legal guardian]"), text)
+
+    def hide_in_item(item: LetterListItem) -> LetterListItem:
+        details = tuple(map(hide, item.details))
+        return LetterListItem(title=hide(item.title), details=details, heading=hide(item.heading))
+
+    def hide_in_part(part: LetterPart) -> LetterPart:
+        if isinstance(part, LetterParagraphs):
+            return replace(part, paragraphs=tuple(map(hide, part.paragraphs)))
+        if isinstance(part, LetterList):
+            return replace(part, points=tuple(map(hide_in_item, part.points)))
+        return part
+
+    return replace(letter, subject=hide(letter.subject), parts=tuple(map(hide_in_part, letter.parts)))
 
 
 def number_envelope_letters(letters: Sequence[Addressee], rank: int) -> list[Addressee]:

@@ -68,6 +68,16 @@ def test_second_parent_gets_news_without_personal_documents(app: Application, ch
     assert "Isabelle" not in copy.text
 
 
+def test_second_parent_gets_no_pasted_link(app: Application, child: int) -> None:
+    body = "Votez sur https://vote.example/?a=1&b=jeton, www.jeton.example ou forms.example/jeton avant lundi."
+    text = replace(app.member_letters.build_letters([child]).with_body(body), subject="https://vote.example/jeton")
+    queue_mailing(app, text, {child: (Channel.EMAIL,)}, enclosures=(), sender=SENDER, held_s=0)
+    original, copy = send_emails(app)
+    assert original.text.count("jeton") == 3
+    assert "jeton" not in copy.subject + copy.text + copy.page
+    assert "lundi" in copy.text
+
+
 def test_second_parent_gets_no_reminder_and_no_copy_that_was_declined(app: Application, child: int) -> None:
     declined = replace(app.member_letters.build_letters([child]), with_parent_copies=False)
     for text in (app.dues_letters.prepare_reminders(), declined):

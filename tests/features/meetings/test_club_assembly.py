@@ -241,8 +241,11 @@ def test_copy_to_the_second_parent_has_no_proxy_form_and_convenes_nobody(app: Ap
     )
     meeting_id = plan_assembly(app)
     letters = app.meetings.convocation_letters(meeting_id)
+    letters = letters.with_body(f"Votez sur https://vote.example/jeton\n\n{letters.body}")
     channels = {families.hugo: (Channel.EMAIL,)}
     mailing_id = queue_mailing(app, letters, channels, enclosures=("convocation", "date"), sender=SENDER, held_s=0)
-    _original, copy = send_emails(app)
+    original, copy = send_emails(app)
+    assert "jeton" in original.text
+    assert "jeton" not in copy.text + copy.page
     assert (copy.address, [file.media_type for file in copy.files]) == ("papa@example.org", ["text/calendar"])
     assert len(list_convocations(app, meeting_id)) == app.outbox.mailing(mailing_id).reader_count == 1

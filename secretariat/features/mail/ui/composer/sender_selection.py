@@ -41,7 +41,8 @@ class SenderSettings:
 
     def set_association(self, association: AssociationDetail, without_password: tuple[MailAccount, ...]) -> None:
         """Set the association used as the fallback sender, and the accounts that lack a password."""
-        self.association, self._without_password = association, without_password
+        self.association = association
+        self._without_password = without_password
 
     def find_account_needing_password(self) -> MailAccount | None:
         """Return the chosen account if its password must be entered before sending, else None."""
