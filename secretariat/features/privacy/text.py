@@ -40,11 +40,11 @@ def describe_erasure_plan(
     """
     parts = (
         (_("Permanently erased"), list(_describe_erased_data(plan))),
+        (_("Files not checked"), list(_describe_unread_files(plan))),
         (_("Kept without the name"), [_("Amounts, dates and attendance. Your accounts and statistics do not change.")]),
         (_("Kept with the name, as the law requires"), list(_describe_kept_data(plan))),
         (_("Not changed"), list(plan.shared)),
         (_("Outside this file"), list(_describe_external_copies(backups, is_server))),
-        (_("Files not checked"), list(_describe_unread_files(plan))),
     )
     return [(title, sentences) for title, sentences in parts if sentences]
 

@@ -1,16 +1,21 @@
-"""Play the money and assembly of a cluster that starts in December. Figures were worked out by hand."""
+"""Play a year of a cluster that starts in December, with a real SMTP server. Figures were worked out by hand."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
+from dataclasses import replace
 from datetime import date, time, timedelta
 from decimal import Decimal
 from pathlib import Path
 
+import keyring
 import pytest
 
 from secretariat.application import Application
+from secretariat.application.integrity_checks import build_integrity_report
+from secretariat.core import credentials
 from secretariat.core.clock import FixedClock
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CompleteSender, CreateAssociation
 from secretariat.features.association.rules.settings_and_statute_enums import MeetingKind
 from secretariat.features.bank.commands import MatchLine
@@ -29,21 +34,27 @@ from secretariat.features.ledger.queries.entries import load_entries
 from secretariat.features.ledger.rules import AccountingBasis
 from secretariat.features.ledger.rules.entries import TargetKind
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.mail.account_storage import save_mail_account
+from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.sender import MailSender
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.text import format_notice_warning
 from secretariat.features.meetings.voting.commands import RecordCounts
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.features.members.rules import Channel
-from tests.helpers.mail_server import USER
+from secretariat.features.newsletter.commands import AddBlock
+from secretariat.features.newsletter.rules import BlockKind
+from secretariat.features.newsletter.service import NewsletterService
+from secretariat.formats.text_extraction import extract_all_text
+from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, mail_server
 from tests.helpers.services.accounting_sample import set_clock_date, statement
 from tests.helpers.services.dues_sample import build_dues_call, save_scale
 from tests.helpers.services.evoting_sample import build_vote_file
 from tests.helpers.services.invoices import due_of, issue, settle
-from tests.helpers.services.meetings_sample import convoke, load_default_channels, mark_convocations_sent
+from tests.helpers.services.mail_sample import account
+from tests.helpers.services.privacy_sample import find_person, find_values_in_tables, iter_stored_values
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.assembly_driver import read_pdf_body
 
@@ -55,7 +66,22 @@ Cirrus;3 rue Neuve;79000;Niort;60;Cyril;Costa;Directeur;cyril.costa@cirrus.examp
 Cirrus;3 rue Neuve;79000;Niort;60;Chloé;Caron;Expert-comptable;chloe.caron@cirrus.example
 Delta;4 rue du Port;79000;Niort;12;Dora;Duval;Gérante;dora.duval@delta.example
 """
+ANNE = "anne.aubert@altea.example"
+BASTIEN = "bastien.blanc@borea.example"
 BERENICE = "berenice.brun@borea.example"
+CHLOE = "chloe.caron@cirrus.example"
+CYRIL = "cyril.costa@cirrus.example"
+DORA = "dora.duval@delta.example"
+
+
+@pytest.fixture
+def smtp(monkeypatch: pytest.MonkeyPatch) -> Iterator[MailServer]:
+    monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
+    monkeypatch.setattr(credentials, "_session_passwords", {})
+    monkeypatch.setattr(keyring, "set_password", lambda *_secret: None)
+    monkeypatch.setattr(MailSender, "pace_s", 0.0)
+    with mail_server() as server:
+        yield server
 
 
 def find(app: Application, name: str) -> int:
@@ -67,14 +93,24 @@ def read_totals(app: Application, year: int) -> tuple[Decimal, Decimal, Decimal]
     return totals.asked, totals.received, totals.owed
 
 
-def send_invoices(app: Application, invoice_ids: Collection[int]) -> list[str]:
-    """E-mail invoices and return the addresses that they left for."""
-    letters = app.service(InvoicesService).prepare_invoices(invoice_ids)
-    channels = {addressee.party_id: (Channel.EMAIL,) for addressee in letters.addressees}
-    mailing_id = queue_mailing(app, letters, channels, enclosures=["letter"], sender=USER, held_s=0)
-    while (email := app.outbox.claim_next_email(USER)) is not None:
-        app.outbox.record_outcome(email.number, MessageState.ACCEPTED)
-    return [message.address for message in app.outbox.messages(mailing_id) if message.sent_on]
+def send(app: Application, smtp: MailServer, letters: Correspondence, *enclosures: str) -> list[str]:
+    """Send letters by the proposed channels, and return the addresses for which the server accepted one."""
+    assert not letters.obstacle
+    smtp.accepted.clear()
+    channels = {row.party_id: (row.channel,) for row in letters.addressees if not row.exclusion_reason}
+    queue_mailing(app, letters, channels, enclosures=enclosures, sender=USER, held_s=0)
+    assert app.deliver().sent == len(channels)
+    return sorted(smtp.readers)
+
+
+def send_invoices(app: Application, smtp: MailServer, invoice_ids: Collection[int]) -> list[str]:
+    return send(app, smtp, app.service(InvoicesService).prepare_invoices(invoice_ids), "letter")
+
+
+def read_mail(smtp: MailServer, address: str) -> str:
+    body = smtp.message(address).get_body(("plain",))
+    assert body is not None
+    return " ".join(body.get_content().split())
 
 
 def receive_transfer(app: Application, payer: str, number: str, amount: int) -> None:
@@ -91,13 +127,17 @@ def list_call_todos(app: Application) -> list[str]:
 
 
 @pytest.mark.both_databases
-def test_a_first_year_gives_the_figures_worked_out_by_hand(app: Application, clock: FixedClock, tmp_path: Path) -> None:
+def test_a_first_year_gives_the_figures_worked_out_by_hand(
+    app: Application, smtp: MailServer, clock: FixedClock, tmp_path: Path
+) -> None:
     set_clock_date(clock, date(2026, 12, 15))
     scale_id = create_cluster(app, tmp_path)
-    app.dues.call_dues(build_dues_call(scale_id, called_on=app.today))
+    app.mail_accounts.load_and_watch(Settings())
+    save_mail_account(app.mail_accounts, account(smtp), PASSWORD)
+    app.dues.call_dues(replace(build_dues_call(scale_id, called_on=app.today), due_on=date(2027, 1, 15)))
     assert read_totals(app, 2027) == (2400, 0, 2400)
     assert read_totals(app, 2026) == (0, 0, 0)
-    invoice_dues(app)
+    invoice_dues(app, smtp)
 
     set_clock_date(clock, date(2026, 12, 20))
     receive_transfer(app, "HOLDING AA", due_of(app, find(app, "Altéa")).invoice, 300)
@@ -109,23 +149,33 @@ def test_a_first_year_gives_the_figures_worked_out_by_hand(app: Application, clo
         assert app.ledger.report(2026, basis).income == 0
 
     set_clock_date(clock, date(2027, 1, 12))
-    correct_headcount(app)
+    correct_headcount(app, smtp)
     assert read_totals(app, 2027) == (2700, 300, 2400)
     assert app.ledger.report(2027, AccountingBasis.CASH).income == 300
     assert app.ledger.report(2027, AccountingBasis.ACCRUAL).income == 2700
 
+    set_clock_date(clock, date(2027, 2, 1))
+    remind_after_departure(app, smtp)
+
     set_clock_date(clock, date(2027, 3, 10))
-    invoice_training(app)
+    invoice_training(app, smtp)
     assert app.ledger.report(2027, AccountingBasis.CASH).income == 500
     assert app.ledger.report(2027, AccountingBasis.ACCRUAL).income == 2900
 
+    set_clock_date(clock, date(2027, 3, 11))
+    send_newsletter(app, smtp)
+
     set_clock_date(clock, date(2027, 4, 15))
-    hold_same_day_assembly(app, clock)
+    hold_same_day_assembly(app, smtp, clock)
+
+    set_clock_date(clock, date(2027, 6, 1))
+    erase_former_contact(app)
 
     set_clock_date(clock, date(2027, 12, 15))
     app.dues.call_dues(build_dues_call(scale_id, called_on=app.today, year=2028))
     assert read_totals(app, 2028) == (2700, 0, 2700)
     assert app.dues.season_totals(2028).earlier == 2400
+    assert send(app, smtp, app.dues_letters.prepare_calls(2028)) == [ANNE, BERENICE, CHLOE, DORA]
 
 
 def create_cluster(app: Application, folder: Path) -> int:
@@ -150,20 +200,22 @@ def create_cluster(app: Application, folder: Path) -> int:
     return save_scale(app, tuple(lines))
 
 
-def invoice_dues(app: Application) -> None:
+def invoice_dues(app: Application, smtp: MailServer) -> None:
     ids = issue(app, *(find(app, name) for name in ("Altéa", "Borea", "Cirrus", "Delta")))
     assert list_call_todos(app) == ["Aucun appel de cotisation n’a encore été envoyé"]
-    assert send_invoices(app, ids[:2]) == ["anne.aubert@altea.example", BERENICE]
+    assert send_invoices(app, smtp, ids[:2]) == [ANNE, BERENICE]
+    (invoice,) = smtp.message(BERENICE).iter_attachments()
+    assert "FAC-2026-0002" in read_pdf_body(invoice.get_content())
     assert list_call_todos(app) == ["2 adhérents n’ont reçu ni appel ni facture"]
     addressees = app.dues_letters.prepare_calls(2027).addressees
     assert [addressee.name for addressee in addressees if not addressee.exclusion_reason] == ["Cirrus", "Delta"]
-    assert send_invoices(app, ids[2:]) == ["cyril.costa@cirrus.example", "dora.duval@delta.example"]
+    assert send_invoices(app, smtp, ids[2:]) == [CYRIL, DORA]
     assert list_call_todos(app) == []
     detail = app.dues.campaign_detail(2027)
     assert {due.invoice_sent_on for due in detail.rows} == {detail.campaign.sent_on} == {app.today}
 
 
-def correct_headcount(app: Application) -> None:
+def correct_headcount(app: Application, smtp: MailServer) -> None:
     service = app.service(InvoicesService)
     borea = find(app, "Borea")
     app.dues.record_headcounts(RecordHeadcounts(counts={borea: 25}))
@@ -171,7 +223,7 @@ def correct_headcount(app: Application) -> None:
     service.credit_invoice(CreditInvoice(id=invoice.id, reason="25 salariés"))
     app.dues.correct_calls(AdjustDuesToHeadcounts(changes={due_of(app, borea).id: Decimal(300)}))
     assert due_of(app, borea).invoice_sent_on is None
-    assert send_invoices(app, issue(app, borea)) == [BERENICE]
+    assert send_invoices(app, smtp, issue(app, borea)) == [BERENICE]
     assert [(row.number, row.total) for row in service.invoices().rows if row.party_id == borea] == [
         ("FAC-2026-0002", 300),
         ("AV-2027-0001", 300),
@@ -179,7 +231,16 @@ def correct_headcount(app: Application) -> None:
     ]
 
 
-def invoice_training(app: Application) -> None:
+def remind_after_departure(app: Application, smtp: MailServer) -> None:
+    cirrus = find(app, "Cirrus")
+    (cyril,) = (contact for contact in app.members.member(cirrus).contacts if contact.name == "Cyril Costa")
+    app.members.remove_contact(cyril.id)
+    assert send(app, smtp, app.dues_letters.prepare_reminders([cirrus])) == [CHLOE]
+    assert "1 200" in read_mail(smtp, CHLOE)
+    assert "Costa" not in read_mail(smtp, CHLOE)
+
+
+def invoice_training(app: Application, smtp: MailServer) -> None:
     service = app.service(InvoicesService)
     borea = find(app, "Borea")
     hours = {"starts_on": app.today, "starts": time(14), "ends_on": app.today, "ends": time(17)}
@@ -196,12 +257,21 @@ def invoice_training(app: Application) -> None:
     (invoice_id,) = service.issue_invoices(IssueInvoices(due_ids=place_ids, taxation=Taxation.OUTSIDE))
     invoice = service.invoices().rows[-1]
     assert (invoice.name, invoice.total) == ("Borea", 200)
-    assert send_invoices(app, [invoice_id]) == [BERENICE]
+    assert send_invoices(app, smtp, [invoice_id]) == [BERENICE]
     receive_transfer(app, "BOREA", invoice.number, 200)
     assert [place.left for place in app.events.registrations(event_id)] == [0, 0]
 
 
-def hold_same_day_assembly(app: Application, clock: FixedClock) -> None:
+def send_newsletter(app: Application, smtp: MailServer) -> None:
+    app.association.set_feature_enabled("newsletter", is_enabled=True)
+    service = app.service(NewsletterService)
+    service.add_block(AddBlock(week=service.issue().week, kind=BlockKind.TEXT, text="Merci pour cette formation."))
+    assert send(app, smtp, service.letters()) == [ANNE, BASTIEN, CHLOE, DORA]
+    assert USER in read_mail(smtp, CHLOE).partition("Ne plus recevoir")[2]
+    assert smtp.message(CHLOE)["List-Unsubscribe"].startswith(f"<mailto:{USER}?")
+
+
+def hold_same_day_assembly(app: Application, smtp: MailServer, clock: FixedClock) -> None:
     """Convene and hold an assembly on one day, with two votes online and two in the room."""
     app.association.set_feature_enabled("evoting", is_enabled=True)
     set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)  # the only rule recorded; imports need it
@@ -213,12 +283,13 @@ def hold_same_day_assembly(app: Application, clock: FixedClock) -> None:
         SaveAgendaItem(meeting_id=meeting_id, title="Budget", details="Le budget est adopté.")
     )
     (resolution_id,) = app.voting.create_resolutions_from_agenda(meeting_id)
-    convoke(app, meeting_id, channels=load_default_channels(app, meeting_id))
-    mark_convocations_sent(app, meeting_id)
+    convocations = app.meetings.convocation_letters(meeting_id, is_erratum=False, with_candidates=False)
+    assert send(app, smtp, convocations, "letter") == [ANNE, BASTIEN, CHLOE, DORA]
     warning = format_notice_warning(app.meetings.detail(meeting_id))
     assert collapse_spaces(warning) == "Convoquée le jour même ; 15 jours sont conseillés"
 
-    votes = build_vote_file("E-mail;Budget", "chloe.caron@cirrus.example;Pour", "dora.duval@delta.example;Contre")
+    # The voting tool still had the address of Cyril, who did not answer.
+    votes = build_vote_file("E-mail;Budget", f"{CHLOE};Pour", f"{DORA};Contre", f"{CYRIL};")
     app.service(EvotingService).import_online_votes(
         ImportOnlineVotes(meeting_id=meeting_id, files=(votes,), answers=VoteImportOptions())
     )
@@ -243,3 +314,19 @@ def hold_same_day_assembly(app: Application, clock: FixedClock) -> None:
     assert "3 voix pour et une contre" in minutes
     assert "dans les délais" not in minutes
     assert format_notice_warning(app.meetings.detail(meeting_id)) == warning
+
+
+def erase_former_contact(app: Application) -> None:
+    cyril = [find_person(app, "Cyril Costa").id]
+    report = build_integrity_report(app)
+    assert (report["register"], report["register_sealed"]) == ("ok", 1)
+    plan = app.privacy.plan_erasure(cyril)
+    assert [title.partition(" · ")[0] for title in plan.documents] == ["votes.csv"]
+    assert not plan.unread_files
+    assert ("attachment", CYRIL) in find_values_in_tables(app, (CYRIL,))
+    app.anonymise(cyril, with_documents=True)
+    assert not find_values_in_tables(app, (CYRIL, "Costa"))
+    for _table, content in iter_stored_values(app):
+        if content.startswith(b"%PDF"):
+            assert "costa" not in extract_all_text(content).text.lower()
+    assert build_integrity_report(app) == report
