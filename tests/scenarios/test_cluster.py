@@ -322,11 +322,13 @@ def erase_former_contact(app: Application) -> None:
     assert (report["register"], report["register_sealed"]) == ("ok", 1)
     plan = app.privacy.plan_erasure(cyril)
     assert [title.partition(" · ")[0] for title in plan.documents] == ["votes.csv"]
+    assert plan.by_law == ("Factures (1)\u00a0: à conserver dix ans, jusqu’au 15/12/2036.",)
     assert not plan.unread_files
     assert ("attachment", CYRIL) in find_values_in_tables(app, (CYRIL,))
     app.anonymise(cyril, with_documents=True)
     assert not find_values_in_tables(app, (CYRIL, "Costa"))
-    for _table, content in iter_stored_values(app):
-        if content.startswith(b"%PDF"):
-            assert "costa" not in extract_all_text(content).text.lower()
+    pdfs = {content for _table, content in iter_stored_values(app) if content.startswith(b"%PDF")}
+    for text, _is_complete in map(extract_all_text, pdfs):  # sent files come both whole and in pieces
+        assert CYRIL not in text
+        assert ("costa" in text.lower()) == ("Facture FAC-2026-0003" in text)
     assert build_integrity_report(app) == report

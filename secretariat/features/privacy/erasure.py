@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from datetime import date
 from typing import Any
@@ -48,6 +48,7 @@ from secretariat.features.privacy.queries.erasure_plan import (
     iter_voucher_files,
     load_digests_in_use,
     load_online_statements_with_files,
+    load_retained_invoice_copies,
 )
 from secretariat.features.privacy.queries.rows_mentioning_people import (
     PERSONAL_DATA_SPECS,
@@ -299,7 +300,7 @@ def remove_rows_and_files(eraser: RowAnonymizer, affected_files: FileMentions, *
             # another transaction may have the same receipt
             (digests if spec.kind is Transaction else outdated).add(_detach_file(eraser, spec, row))
     outdated -= {get_file_digest(*file) for file in affected_files.kept}
-    invoices = set(_iter_retained_invoice_parts(eraser))
+    invoices = set(load_retained_invoice_copies(scan))
     for spec in reversed(PERSONAL_DATA_SPECS):
         own = scan.rows[spec.name]
         if spec.file is not None:
@@ -323,17 +324,6 @@ def _detach_file(eraser: RowAnonymizer, spec: PersonalDataSpec, row: Values) -> 
     elif spec.kind not in (AccountantExport, OnlineVote):  # the accounts and the seals need these rows unchanged
         eraser.remove(spec, [row["id"]])
     return str(row[name])
-
-
-def _iter_retained_invoice_parts(eraser: RowAnonymizer) -> Iterator[int]:
-    """Yield the ids of message attachments that are invoices under legal retention."""
-    scan, spec = eraser.scan, get_data_spec(Invoice)
-    messages = scan.rows[Message.__tablename__]
-    invoices = load_rows_by_column(scan.session, spec.table, {row["paper"] for row in messages.values()}, "number")
-    retained_numbers = {row["number"] for row in invoices.values() if scan.is_retained_by_law(spec, row)}
-    for part_id, part in scan.rows[MessageFile.__tablename__].items():
-        if part["name"] and messages[part["message_id"]]["paper"] in retained_numbers:
-            yield part_id
 
 
 def _anonymize_message_bodies(eraser: RowAnonymizer, affected_files: FileMentions) -> None:

@@ -23,7 +23,7 @@ from secretariat.db.personal_data import ErasurePolicy, LegalRetention, Personal
 from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.closing.models import AccountantExport
 from secretariat.features.ledger.bank_models import BankLine, BankStatement
-from secretariat.features.ledger.models import Account, Receivable, Transaction
+from secretariat.features.ledger.models import Account, Invoice, Receivable, Transaction
 from secretariat.features.ledger.rules import AccountKind
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
@@ -272,6 +272,19 @@ def load_online_statements_with_files(scan: PersonalDataScan) -> dict[int, Value
     return load_rows_by_column(scan.session, get_data_spec(BankStatement).table, set(scan.session.scalars(query)))
 
 
+def load_retained_invoice_copies(scan: PersonalDataScan) -> dict[int, Values]:
+    """Load the invoices under legal retention that were sent to the people, by id of the message attachment."""
+    spec = get_data_spec(Invoice)
+    messages = scan.rows[Message.__tablename__]
+    invoices = load_rows_by_column(scan.session, spec.table, {row["paper"] for row in messages.values()}, "number")
+    retained = {row["number"]: row for row in invoices.values() if scan.is_retained_by_law(spec, row)}
+    return {
+        part_id: retained[number]
+        for part_id, part in scan.rows[MessageFile.__tablename__].items()
+        if part["name"] and (number := messages[part["message_id"]]["paper"]) in retained
+    }
+
+
 def iter_voucher_files(scan: PersonalDataScan) -> Iterator[tuple[PersonalDataSpec, Values]]:
     """Yield (spec, row) for their supporting documents, and the statements and exports that cover them."""
     session = scan.session
@@ -304,6 +317,8 @@ def _describe_legal_retention(
         if scan.is_retained_by_law(table_spec, row)
     ]
     retained += (file for file in kept_files if scan.is_file_retained(*file))
+    # The copy of a company's invoice names the contact who received it, though the invoice's row does not.
+    retained += ((get_data_spec(Invoice), invoice) for invoice in load_retained_invoice_copies(scan).values())
     meeting_ids = {
         scan.meeting_ids_by_row[table_spec.name][row["id"]]
         for table_spec, row in retained
