@@ -15,7 +15,7 @@ from sqlalchemy.engine import URL
 from sqlalchemy.exc import InternalError, ProgrammingError
 
 from secretariat.core.credentials import get_password
-from secretariat.core.errors import InfrastructureError
+from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import N_
 from secretariat.db.checksum import invalidate_checksum
 from secretariat.db.errors import DamagedFileError, WrongFileError, translate_access_error
@@ -127,7 +127,10 @@ def create_server_engine(target: str, password: str = "") -> Engine:
 
     @event.listens_for(engine, "do_connect")
     def _on_connect(_dialect: object, _record: object, _arguments: object, parameters: dict[str, Any]) -> Any:
-        return connect_to_server(**parameters, password=password or get_password(target))  # it may have changed
+        try:
+            return connect_to_server(**parameters, password=password or get_password(target))  # it may have changed
+        except UnicodeError as error:  # a name such as « a..fr » cannot even be looked up
+            raise UserError(N_("This server address is not valid. Check its name and its port.")) from error
 
     return engine
 

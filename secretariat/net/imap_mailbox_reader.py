@@ -62,7 +62,7 @@ class ImapMailbox:
             raise MailConnectionError(MailConnectionFault.UNPROVEN, reason) from None
         except ssl.SSLError:
             raise MailConnectionError(MailConnectionFault.OPEN) from None
-        except (IMAP4.abort, OSError):
+        except (IMAP4.abort, OSError, UnicodeError):  # the last for a name such as « a..fr »
             raise MailConnectionError(MailConnectionFault.UNREACHABLE) from None
         except IMAP4.error as error:
             raise MailConnectionError(MailConnectionFault.BUSY, str(error)) from None

@@ -116,7 +116,7 @@ class SmtpConnection:
             raise self._close_with_error(
                 MailConnectionFault.BUSY, _format_reply(error.smtp_code, error.smtp_error)
             ) from None
-        except (smtplib.SMTPException, OSError):
+        except (smtplib.SMTPException, OSError, UnicodeError):  # the last for a name such as « a..fr »
             raise self._close_with_error(MailConnectionFault.UNREACHABLE) from None
 
     def _close_with_error(self, fault: MailConnectionFault, reply: str = "") -> MailConnectionError:
