@@ -10,6 +10,7 @@ from sqlalchemy import select
 
 from secretariat.core.registry import find_feature, list_optional_features
 from secretariat.db.model_base import Base
+from secretariat.features.meetings.models import MeetingDocument
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.screen_texts import iter_all_screens, iter_screen_texts
 from tests.helpers.ui.screens import get_app, show
@@ -80,6 +81,11 @@ def test_no_help_page_mentions_a_feature_that_is_off(all_off: MainWindow) -> Non
 
 
 def test_no_search_result_mentions_a_feature_that_is_off(all_off: MainWindow) -> None:
+    # Attached files are the users' own data, and the demonstration's activity report speaks of every feature.
+    with get_app(all_off).store.write("") as unit:
+        for report in unit.session.scalars(select(MeetingDocument).where(MeetingDocument.title.contains("activité"))):
+            report.digest = None
+    settle(all_off)
     texts = []
     for query in QUERIES.split():
         all_off.find_everywhere(query)

@@ -383,6 +383,15 @@ def in_identity(window: MainWindow) -> None:
     fill(form.fields["tagline"].control, date.today(), 0)
 
 
+def in_other_rules(window: MainWindow) -> None:
+    section = window.show_settings("statutes").section("statutes")
+    settle(window)
+    form: FormWidget = section.form  # type: ignore[attr-defined]
+    key = next(key for key in form.fields if key.endswith(":article"))
+    form.focus(key)
+    fill(form.fields[key].control, date.today(), 0)
+
+
 def a_sitting(window: MainWindow) -> LiveMeetingPage:
     app = window.context.app
     assert app is not None
@@ -573,7 +582,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (RecordEditCard, in_settings("users", "Ajouter une personne")),
         (RecordEditCard, in_settings("events", "Ajouter un type")),
         (FormSection, in_identity),
-        (StatutesSection._show_form, lambda window: window.show_settings("statutes")),
+        (StatutesSection._show_form, in_other_rules),
     ],
 }
 ALL_OPENERS = OPENERS | RARE

@@ -10,6 +10,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 from pytestqt.qtbot import QtBot
 
+from secretariat.core.errors import UserError
 from secretariat.core.routes import MembersRoute
 from secretariat.features.association.commands import SaveSignatory, SetTemplate
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
@@ -489,8 +490,8 @@ def test_a_letter_goes_to_the_contact_by_whose_name_the_member_was_found_and_so_
     assert [message.address for message in app.outbox.messages(copy)] == ["zw@example.org"]
     with app.store.write("She leaves") as unit:
         unit.get(Contact, reader.contact_id or 0).until = date(2000, 1, 1)
-    copy = app.outbox.send_copy(app.outbox.messages(mailing)[0].id, "a@example.org")
-    assert [message.address for message in app.outbox.messages(copy)] == ["zw@example.org"], "it is for no colleague"
+    with pytest.raises(UserError, match="a quitté"):
+        app.outbox.send_copy(app.outbox.messages(mailing)[0].id, "a@example.org")
 
 
 def test_a_message_to_one_member_also_goes_to_a_second_contact_and_to_a_typed_address(

@@ -8,7 +8,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
 from secretariat.core.routes import Route
-from secretariat.features.association.commands import SaveSignatory
+from secretariat.features.association.commands import CompleteSender, SaveSignatory
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.mail.ui.composer.page import MailComposerPage
@@ -50,6 +50,7 @@ def compose(opened: MainWindow, hands: SimulatedUser, route: Route) -> MailCompo
 
 def test_checks_and_counts_describe_the_convocation_of_families(opened: MainWindow, hands: SimulatedUser) -> None:
     app = opened.context.opened
+    app.association.complete_sender(CompleteSender(city="Riom"))
     held_on = app.today + timedelta(days=40)
     meeting = SaveMeeting(
         kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(18), room="Salle", with_typical_agenda=True
