@@ -39,7 +39,9 @@ import secretariat.features.grants.ui.forms
 import secretariat.features.ledger.ui.shared.payment_means_picker
 import secretariat.features.mail.ui.outbox_actions
 import secretariat.features.mail.ui.template_list
+import secretariat.features.meetings.ui.agenda_item_fields
 import secretariat.features.meetings.ui.decisions_page
+import secretariat.features.meetings.ui.election_dialog
 import secretariat.features.meetings.ui.election_setup_dialog
 import secretariat.features.meetings.ui.live_meeting.actions
 import secretariat.features.meetings.ui.live_meeting.current_item_pane
@@ -145,7 +147,6 @@ from secretariat.features.meetings.minutes.commands import (
     RecordExternalConvocation,
     StatedBallots,
     StatedCandidate,
-    TypeUpElection,
     WriteResolution,
 )
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
@@ -943,6 +944,8 @@ ELSEWHERE = {
     secretariat.ui.shell.about_dialog: "the version of the program",
     secretariat.features.mail.ui.outbox_actions: "one address, refused when the record is no longer the same",
     secretariat.features.meetings.ui.meeting_actions: "steps, nothing typed",
+    secretariat.features.meetings.ui.election_dialog: "refused when it is no longer the same: test_office_elections.py",
+    secretariat.features.meetings.ui.agenda_item_fields: "the fields of the item form of meeting_forms, walked above",
     secretariat.features.meetings.ui.minutes.fact_dialogs: "one note, refused when it is no longer the same",
     secretariat.features.events.ui.event_settings: (
         "test_event_copies_and_kinds.py: cards like the categories, but a kind may have no row yet"
@@ -1076,7 +1079,6 @@ BLIND = {
     CorrectVote,
     StatedBallots,
     StatedCandidate,
-    TypeUpElection,
     (secretariat.features.meetings.ui.minutes.vote_dialogs, RecordRound),
     (secretariat.features.meetings.ui.live_meeting.election_view, RecordRound),
     # The address that an invoice is about to print, read as its panel opens.
