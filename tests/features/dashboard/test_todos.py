@@ -380,6 +380,7 @@ def test_e_mails_that_wait_since_long_are_urgent_and_those_that_are_leaving_are_
         mailing = SimpleNamespace(
             title="Convocation",
             is_paused=False,
+            hold=None,
             created_at=NOON - timedelta(minutes=minutes),
             count=lambda states: sum(waiting.get(state, 0) for state in states),
         )

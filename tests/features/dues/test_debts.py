@@ -107,7 +107,7 @@ def test_letters_about_it_are_known_from_the_outbox(app: Application, members: d
     day = date(2027, 4, 2)
     assert load_debtor(app, company).reminder_history == (
         PastReminder(created_on=day, sent_on=day),
-        PastReminder(created_on=day, sent_on=None, is_notice=True),
+        PastReminder(created_on=day, sent_on=None, is_notice=True, is_sent_by_hand=True),
     )
 
 
