@@ -32,11 +32,14 @@ from tests.helpers.whole.role_expectations import find_expected_roles
 
 _ROOT = Path(secretariat.__file__).parent
 _WRITES = ("write", "write_upkeep")
-_MONEY_RECORDS = "SELECT (SELECT count(*) FROM payment WHERE kind = 'payment'), (SELECT count(*) FROM scale_line)"
+_MONEY_RECORDS = (
+    "SELECT (SELECT count(*) FROM payment WHERE kind = 'payment'), (SELECT count(*) FROM scale_line),"
+    " (SELECT count(*) FROM association WHERE iban <> '')"
+)
 _MAX_REPEATS = 3
 
 
-def _count_money_records(connection: sqlite3.Connection) -> tuple[int, int]:
+def _count_money_records(connection: sqlite3.Connection) -> tuple[int, int, int]:
     return connection.execute(_MONEY_RECORDS).fetchall()[0]
 
 
@@ -142,7 +145,9 @@ class _Trials:
         """Return whether the call could be repeated."""
         site, tables = self._written[0]
         test = os.environ["PYTEST_CURRENT_TEST"].rpartition(" ")[0]
-        allowed, refused = find_expected_roles(site, Path(test).parts[2], adds_payments=added[0], adds_rates=added[1])
+        allowed, refused = find_expected_roles(
+            site, Path(test).parts[2], adds_payments=added[0], adds_rates=added[1], adds_iban=added[2]
+        )
         store, log, failures = self.app.store, self.app.undo_log, []
         for position, doer in enumerate(sorted(allowed - {Role.FULL}) or [Role.FULL]):
             reset()
@@ -155,7 +160,7 @@ class _Trials:
                     if outcome != ("done" if role is doer else "refused") and (step == "do" or outcome != "impossible"):
                         failures.append(f"{step} as {role}: {outcome}")
                 if step == "do" and doer is Role.SECRETARIAT and _count_money_records(self.connection) > money:
-                    failures.append("the secretary recorded a payment or a rate")
+                    failures.append("the secretary recorded a payment, a rate or an IBAN")
                 if failures or entry_ids == store._own_entry_ids or Role.READ_ONLY in allowed:  # nothing to undo
                     break
         self.count += 1
