@@ -539,6 +539,8 @@ class SharedFolder:
                 elif relation is not _Relation.OLDER:
                     self._take(copy, relation, can_replace=can_replace)
                     last_entry = self._read_local_entry() if relation is _Relation.NEWER else last_entry
+                    if can_replace:  # a lost local file has just got its key back, which the shared copy may lack
+                        self._is_copy_exposed = weakens_protection(self.shared_file, self.local_file)
         self._signature, self._shared_entry = signature, last_entry
 
     def _receive_conflicted_copy(self, file: Path, *, can_replace: bool) -> None:
