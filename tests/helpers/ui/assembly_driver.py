@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 import pypdfium2
 import pytest
 from PySide6.QtCore import QPoint
-from PySide6.QtWidgets import QApplication, QCheckBox, QComboBox, QMenu, QScrollArea, QWidget
+from PySide6.QtWidgets import QApplication, QCheckBox, QComboBox, QMenu, QPushButton, QScrollArea, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
@@ -241,7 +241,11 @@ class AssemblyDriver:
         self.click(self.page.view.main)
         composer = self.window.current_page()
         assert isinstance(composer, MailComposerPage)
+        is_sender_asked = bool(composer.list_sender_questions())
         self.click(composer.foot.send)
+        if is_sender_asked:
+            buttons = self.window.findChildren(QPushButton)
+            self.click(next(button for button in buttons if button.text() == "Envoyer sans compléter"))
         self.click(self.page.view.main)
         outbox_page = self.window.current_page()
         assert isinstance(outbox_page, MailPage)
