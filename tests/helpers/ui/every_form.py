@@ -387,7 +387,7 @@ def in_other_rules(window: MainWindow) -> None:
     section = window.show_settings("statutes").section("statutes")
     settle(window)
     form: FormWidget = section.form  # type: ignore[attr-defined]
-    key = next(key for key in form.fields if key.endswith(":article"))
+    key = [key for key in form.fields if key.endswith(":article")][1]  # the tests type in the first
     form.focus(key)
     fill(form.fields[key].control, date.today(), 0)
 
