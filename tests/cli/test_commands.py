@@ -166,7 +166,7 @@ def test_meetings_have_the_shape_that_scripts_rely_on(run: Run, demo: Path) -> N
     rows = json.loads(run("--db", demo, "meetings", "list", "--json").out)
     assert {"reference", "kind", "title", "starts_at", "status", "minutes_status"} == rows[0].keys()
     assert any(row["status"] == "draft" and row["kind"] == "ordinary" for row in rows)
-    assert any(row["minutes_status"] == "approved" for row in rows)
+    assert any(row["minutes_status"] == "sealed" for row in rows)
 
 
 def test_the_roll_tells_why_a_member_does_not_vote(run: Run, demo: Path) -> None:
