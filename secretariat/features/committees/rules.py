@@ -109,8 +109,8 @@ def parse_offices(text: str) -> tuple[tuple[MandateFunction, ...], str]:
     }
     title = " ".join(text.split())
     parts = [normalize(part) for part in re.split(r", | et | and ", title) if part]
-    found = {usual.get(part) or guess_office(part) for part in parts} - {MandateFunction.MEMBER}
-    offices = tuple(office for office in PROTOCOL_ORDER if office in found)
+    named_offices = {usual.get(part) or guess_office(part) for part in parts} - {MandateFunction.MEMBER}
+    offices = tuple(office for office in PROTOCOL_ORDER if office in named_offices)
     return offices, "" if all(part in usual for part in parts) else title
 
 

@@ -146,7 +146,9 @@ class _MailCopier:
         for name, model in (("party_id", Party), ("contact_id", Contact)):
             if not self._is_common(model.__tablename__, values[name]):
                 values[name] = None
-        relative_ids = [each for each in theirs.relative_ids or () if self._is_common(Party.__tablename__, each)]
+        relative_ids = [
+            party_id for party_id in theirs.relative_ids or () if self._is_common(Party.__tablename__, party_id)
+        ]
         values["relative_ids"] = relative_ids or None
         if theirs.paper in self._lost_numbers:
             values["paper"] = ""

@@ -84,7 +84,11 @@ def find_last_assembly(app: Application) -> MeetingRow:
 
 def create_latest_meetings(demo: DemoContext) -> None:
     """Hold the last assembly and the board meetings since then, with their minutes, and plan the next meetings."""
-    app, profile, today, board, address = demo.app, demo.profile, demo.today, demo.board, _build_address(demo)
+    app = demo.app
+    profile = demo.profile
+    today = demo.today
+    board = demo.board
+    address = _build_address(demo)
     random = demo.random
     coming_on = compute_next_assembly_date(today)
     held_on = compute_past_assembly_date(profile, today, compute_report_year(today))

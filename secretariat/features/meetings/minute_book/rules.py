@@ -308,10 +308,10 @@ def matches_archived_pages(evidence: FingerprintEvidence, archived: Sequence[str
     Earlier program versions printed it on every page, so that each page stands alone.
     """
     expected = ["".join(page.split()) for page in archived]
-    found = ["".join(page.split()) for page in (*evidence.earlier_pages, evidence.page)]
+    compact_pages = ["".join(page.split()) for page in (*evidence.earlier_pages, evidence.page)]
     if all(evidence.fingerprint in page for page in expected):
-        return found[-1] in expected
-    return found[-len(expected) :] == expected
+        return compact_pages[-1] in expected
+    return compact_pages[-len(expected) :] == expected
 
 
 def _strip_separators(text: str) -> str:
