@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import shutil
 import sys
-from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -17,34 +16,13 @@ from secretariat.db.backup_restore import restore_backup
 from secretariat.db.file_encryption import change_file_key
 from secretariat.db.kept_versions import list_version_files
 from secretariat.db.raw_sqlite import read_file_key
-from secretariat.db.shared_folder import announce_move, get_notes_folder, start_sharing
+from secretariat.db.shared_folder import announce_move, get_notes_folder
 from tests.helpers.cli.runner import Run
 from tests.helpers.encrypted_files import encrypt_file
 from tests.helpers.protection import find_readable_files
 from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
 
 pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
-
-
-@pytest.fixture
-def shared_file(tmp_path: Path) -> Path:
-    (tmp_path / "Dossier").mkdir()
-    return tmp_path / "Dossier" / "Club.secretariat"
-
-
-@pytest.fixture
-def marie(tmp_path: Path, shared_file: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Volunteer]:
-    with Volunteer("Marie", tmp_path, monkeypatch) as volunteer:
-        volunteer.file = create_club(tmp_path / "Club.secretariat", volunteer.settings)
-        start_sharing(volunteer.file, shared_file.parent)
-        yield volunteer
-
-
-@pytest.fixture
-def paul(marie: Volunteer, tmp_path: Path, shared_file: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Volunteer]:
-    with Volunteer("Paul", tmp_path, monkeypatch) as volunteer:
-        volunteer.file = shared_file
-        yield volunteer
 
 
 def visit(volunteer: Volunteer, *answers: bool) -> Path:

@@ -8,7 +8,6 @@ import shutil
 import sqlite3
 import subprocess
 import sys
-from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path, PureWindowsPath
 
@@ -45,30 +44,6 @@ from tests.helpers.stress_rounds import long_timeout, rounds
 pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
 
 ROOT = Path(__file__).resolve().parents[2]
-
-
-@pytest.fixture
-def shared_file(tmp_path: Path) -> Path:
-    (tmp_path / "Dossier").mkdir()
-    return tmp_path / "Dossier" / "Club.secretariat"
-
-
-@pytest.fixture
-def marie(tmp_path: Path, shared_file: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Volunteer]:
-    """Yield the volunteer who created the club on her disk and shared it."""
-    set_language("fr")
-    with Volunteer("Marie", tmp_path, monkeypatch) as volunteer:
-        volunteer.file = create_club(tmp_path / "Club.secretariat", volunteer.settings)
-        start_sharing(volunteer.file, shared_file.parent)
-        yield volunteer
-
-
-@pytest.fixture
-def paul(marie: Volunteer, tmp_path: Path, shared_file: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Volunteer]:
-    """Yield the volunteer who opens the shared copy."""
-    with Volunteer("Paul", tmp_path, monkeypatch) as volunteer:
-        volunteer.file = shared_file
-        yield volunteer
 
 
 def test_volunteers_who_take_turns_see_each_others_payments(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from datetime import UTC, timedelta
 from pathlib import Path
 
@@ -11,8 +11,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.application.missing_actions_text import format_reports
 from secretariat.core.clock import FixedClock
-from secretariat.core.i18n import set_language
-from secretariat.db.shared_folder import NotPublishedError, start_sharing
+from secretariat.db.shared_folder import NotPublishedError
 from secretariat.db.store import Store
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
@@ -24,26 +23,9 @@ from tests.helpers.mail_server import USER
 from tests.helpers.services.dues_letters_sample import addressee, create_debtors
 from tests.helpers.services.mail_sample import add_association, add_recipient, build_email, queue_messages, states
 from tests.helpers.services.meetings_sample import prepare
-from tests.helpers.shared_association import Volunteer, create_club, pay
+from tests.helpers.shared_association import Volunteer, pay
 
 pytestmark = pytest.mark.slow  # shared files
-
-
-@pytest.fixture
-def marie(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Volunteer]:
-    set_language("fr")
-    (tmp_path / "Dossier").mkdir()
-    with Volunteer("Marie", tmp_path, monkeypatch) as volunteer:
-        volunteer.file = create_club(tmp_path / "Club.secretariat", volunteer.settings)
-        start_sharing(volunteer.file, tmp_path / "Dossier")
-        yield volunteer
-
-
-@pytest.fixture
-def paul(marie: Volunteer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Volunteer]:
-    with Volunteer("Paul", tmp_path, monkeypatch) as volunteer:
-        volunteer.file = tmp_path / "Dossier" / marie.file.name
-        yield volunteer
 
 
 def _queue(app: Application, *names: str) -> int:
