@@ -13,8 +13,11 @@ import pytest
 from PIL import Image
 
 from secretariat.application import Application
+from secretariat.bootstrap import open_association
 from secretariat.core.clock import FixedClock
-from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.errors import OperationCancelledError, UserError, ValidationError
+from secretariat.core.questions import answering
+from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
 from secretariat.features.closing.queries.period_lists import list_period_receipts
@@ -370,3 +373,16 @@ def test_a_named_means_is_listed_and_printed(app: Application, gifts: GiftsServi
     gift_id = give(app, "50", method=PaymentMethod.VOUCHER, account_id=means_id)
     assert [row.means_name for row in gifts.book().gifts] == ["Bon CAF"]
     assert "Bon CAF" in read_receipt(gifts, issue(app, gift_id))
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+def test_a_receipt_needs_a_confirmation_after_working_anyway(app: Application, gifts: GiftsService) -> None:
+    forced = open_association(app.store.target, Settings(actor="Paul"), clock=app.clock, takes_over=True)
+    with answering(lambda question: "deux fois" in question.title):
+        gift = give(forced, "50")
+        with pytest.raises(OperationCancelledError):
+            issue(forced, gift)
+    with answering(lambda _question: False):
+        receipt_id = issue(forced, gift)
+    forced.close_without_backup()
+    assert "RF-2027-0001" in read_receipt(gifts, receipt_id)
