@@ -43,7 +43,7 @@ from secretariat.features.ledger.rules import (
 )
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
-from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.commands import ChangeState, NewGuardian
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import State
 from tests.helpers.pdf.pdf_samples import flat
@@ -61,6 +61,7 @@ from tests.helpers.services.accounting_sample import (
 )
 from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.dues_sample import build_dues_call, prepare_with_dues
+from tests.helpers.services.privacy_sample import add_person_member
 from tests.helpers.tables import assert_undoable, dump_tables
 
 pytestmark = pytest.mark.both_databases
@@ -469,3 +470,21 @@ def test_a_label_gives_a_name_once(app: Application, tmp_path: Path) -> None:
     names = {"description": "Logo Sylva", "counterparty": "Sylva"}
     app.ledger.save_receivable(SaveReceivable(called_on=app.today, amount=Decimal(8), category_id=category.id, **names))
     assert "Logo Sylva" in {row["EcritureLib"] for row in export_fec(app, tmp_path)}
+
+
+@pytest.mark.parametrize(("paid_on", "payer"), [(date(2027, 4, 30), "Claire Aubrac"), (JUNE, "Léa Belloir")])
+def test_the_guardian_is_the_payer_until_the_child_comes_of_age(app: Application, paid_on: date, payer: str) -> None:
+    prepare_with_dues(app)
+    child = add_person_member(app, "Léa", "Belloir", born_on=date(2009, 5, 1))
+    app.members.set_guardian(child, NewGuardian(first_name="Claire", last_name="Aubrac"))
+    mistake = pay(app, child, 30, paid_on, keep_credit=True)
+    version = next(row.version for row in app.dues.payments() if row.id == mistake)
+    app.dues.cancel_payment(CancelPayment(id=mistake, version=version, reason="Erreur", ended_on=app.today))
+    deposited = pay(app, child, 80, paid_on, method=PaymentMethod.CHEQUE, keep_credit=True)
+    app.dues.create_deposit_slip((deposited,))
+    accounts = app.closing.accounts(YEAR)
+    assert [row.name for row in accounts.cheques] == [payer]
+    assert {(row.name, row.payer, bool(row.cancelled)) for row in accounts.payments} == {
+        ("Léa Belloir", payer, False),
+        ("Léa Belloir", payer, True),
+    }

@@ -41,6 +41,11 @@ class PayingAdults:
         born_on, guardian = self._by_child[party_id]
         return None if is_adult(born_on, paid_on) else guardian
 
+    def find_name(self, party_id: int | None, paid_on: date) -> str:
+        """Return the name of the guardian who pays for a party on a date, or ``""``."""
+        guardian = self.find(party_id, paid_on)
+        return guardian.name if guardian else ""
+
     def group_children(self, paid_on: date) -> dict[int, list[int]]:
         """Return the ids of those who are children on a date, by the id of their guardian."""
         children: dict[int, list[int]] = {}
