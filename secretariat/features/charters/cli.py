@@ -14,7 +14,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import normalize
 from secretariat.features.charters.rules import CharterKind, SignatureStatus, SigningMethod, organisation_name_key
-from secretariat.features.mail.cli import send_letters
+from secretariat.features.mail.cli import send_letters, warn_of_missing_sender_details
 from secretariat.features.members.cli import find_member_id
 from secretariat.features.members.rules import Channel
 
@@ -316,6 +316,7 @@ def request_signatures(context: CommandContext, arguments: Any) -> None:
         [addressee for addressee in letters.addressees if addressee.exclusion_reason is None],
         _("Nobody to ask"),
     )
+    warn_of_missing_sender_details(letters)
     if recipients and not arguments.dry_run:
         if not arguments.target and any(addressee.channel is not Channel.EMAIL for addressee in recipients):
             raise UserError(N_("Enter the name of the PDF, or use --dry-run to list the recipients."))

@@ -364,6 +364,14 @@ def _echo_advice(advice: AccountAdvice) -> None:
         echo_error(f"{number}. {step}")
 
 
+def warn_of_missing_sender_details(letters: Correspondence) -> None:
+    """Print what the letters cannot say about their sender, if anything."""
+    from secretariat.features.mail.sender_details import format_missing_sender_details
+
+    if missing := letters.list_missing_sender_details():
+        echo_error(format_missing_sender_details(missing))
+
+
 def send_letters(
     app: Application,
     letters: Correspondence,

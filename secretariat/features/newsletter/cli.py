@@ -10,7 +10,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date, format_time
-from secretariat.features.mail.cli import send_letters
+from secretariat.features.mail.cli import send_letters, warn_of_missing_sender_details
 from secretariat.features.members.rules import Channel
 from secretariat.features.newsletter.commands import SaveTender
 
@@ -84,6 +84,7 @@ def send_newsletter(context: CommandContext, arguments: Any) -> None:
     )
     recipients = [addressee for addressee in letters.addressees if addressee.exclusion_reason is None]
     postal_count = sum(addressee.channel is not Channel.EMAIL for addressee in recipients)
+    warn_of_missing_sender_details(letters)
     if not arguments.dry_run:
         if postal_count and not arguments.target:
             raise UserError(N_("Enter the name of the PDF, or use --dry-run to list the recipients."))

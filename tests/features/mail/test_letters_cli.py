@@ -8,7 +8,10 @@ from pathlib import Path
 import pypdf
 import pytest
 
+from secretariat.application import Application
+from secretariat.features.association.models import Association
 from tests.helpers.cli.runner import Run
+from tests.helpers.services.dues_letters_sample import create_debtors
 
 
 def test_reminders_tell_who_gets_one_and_who_is_left_out(run: Run, demo: Path, tmp_path: Path) -> None:
@@ -73,3 +76,16 @@ def test_a_command_that_is_given_twice_writes_to_nobody_twice(
     assert again.code == 1
     assert "(" in again.err, "the reason is told"
     assert len([*tmp_path.glob("*/*.eml"), *tmp_path.glob("*.pdf")]) == 1, "what is written lies where it was asked"
+
+
+@pytest.mark.parametrize("options", [(), ("--dry-run",), ("--send",)])
+def test_a_missing_sender_address_is_reported(
+    run: Run, app: Application, tmp_path: Path, options: tuple[str, ...]
+) -> None:
+    create_debtors(app)
+    with app.store.write("Address removed") as unit:
+        unit.get(Association, 1).city = ""
+    app.close_without_backup()
+    result = run("--db", app.store.target, "calls", "--year", 2027, *options, tmp_path / "appels.pdf")
+    assert result.code == 0, result.err
+    assert result.err.count("l’adresse de l’association") == 1

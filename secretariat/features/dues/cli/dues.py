@@ -31,7 +31,7 @@ from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.text import describe_payment_parts
 from secretariat.features.ledger.cli import find_by_name
 from secretariat.features.ledger.rules import ZERO, AccountKind, AdjustmentKind, CategoryKey, PaymentMethod
-from secretariat.features.mail.cli import send_letters
+from secretariat.features.mail.cli import send_letters, warn_of_missing_sender_details
 from secretariat.features.members.cli import find_member_id
 from secretariat.features.members.rules import Channel
 
@@ -437,6 +437,7 @@ def _print_or_send(context: CommandContext, letters: Correspondence, arguments: 
     if unknown := numbers - {addressee.number for addressee in requested}:
         raise NotFoundError(N_("There is no letter to send to member “{number}”."), number=min(unknown))
     recipients = [addressee for addressee in requested if addressee.exclusion_reason is None]
+    warn_of_missing_sender_details(letters)
     if not arguments.dry_run:
         if requested and not recipients:
             raise UserError(
