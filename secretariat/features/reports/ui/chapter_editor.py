@@ -126,7 +126,7 @@ class ReportChapterEditor(QWidget):
         self.title = make_placeholder_edit(_("Chapter title"))
         self.title.textEdited.connect(self._on_edited)
         self.included = QCheckBox(_("Include in the report"))
-        self.included.clicked.connect(self._set_included)
+        self.included.clicked.connect(self._save_inclusion)
         self.delete_button = icon_button("trash", _("Delete the chapter"), on=self._delete)
         self.text = with_accessible_name(RichTextEdit(), _("Chapter text"))
         self.text.setMinimumHeight(90)
@@ -362,8 +362,8 @@ class ReportChapterEditor(QWidget):
             self._run(self._context.opened.reports.swap_chapters, self._key, self._chapters[index].key)
 
     @needs(Permission.COMMON)
-    def _set_included(self, is_included: bool) -> None:
-        self._run(self._context.opened.reports.set_chapter_included, self._key, is_included)
+    def _save_inclusion(self) -> None:
+        self._run(self._context.opened.reports.set_chapter_included, self._key, self.included.isChecked())
 
     @needs(Permission.COMMON)
     def _delete(self) -> None:

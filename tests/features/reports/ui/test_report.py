@@ -204,6 +204,15 @@ def test_a_chapter_just_typed_is_in_the_word_file_with_its_photo(
     assert not [name for name in opened.context.drafts.names() if name.startswith("report:")]
 
 
+def test_a_chapter_is_left_out_of_the_report_with_its_check_box(opened: MainWindow) -> None:
+    opened.go_to(YearReportRoute())
+    shown(opened).editor.included.click()
+    settle(opened)
+    service = get_app(opened).reports
+    first_chapter = service.chapters(service.report(service.reporting_year()))[0]
+    assert not first_chapter.is_included
+
+
 def test_the_text_of_a_chapter_does_not_look_read_only(opened: MainWindow) -> None:
     opened.go_to(YearReportRoute())
     image = shown(opened).editor.text.grab().toImage()
