@@ -170,6 +170,7 @@ class Theme(QObject):
         app.setPalette(self._build_palette())
         qss = build_stylesheet(self, self._write_icon_files())
         if qss != app.styleSheet():  # setting it restyles every widget, even if it is unchanged
+            app.setStyleSheet("")  # replacing a sheet in one step takes Qt about five times as long
             app.setStyleSheet(qss)
         for callback in _restyle_callbacks:
             callback()
