@@ -160,6 +160,9 @@ class SendingProgressCard(CardPanel):
         self._update_progress(mailing, is_mine)
         self._update_problem_strip(mailing, is_mine)
 
+    def _is_sender_stopped(self) -> bool:
+        return self._mail_sender.halt is not None or self._mail_sender.is_read_only
+
     def _update_status(self, mailing: MailingRow, held_s: int, is_mine: bool) -> None:
         drafted = mailing.emails.get(MessageState.DRAFTED, 0)
         if not mailing.count(IN_PROGRESS_STATES):
@@ -169,7 +172,7 @@ class SendingProgressCard(CardPanel):
             self.pill.set_state(_("Sending in {count} s", count=held_s), "info", "wait")
         elif not mailing.is_paused and is_mine and self._mail_sender.halt is SendingHaltReason.NETWORK:
             self.pill.set_state(_("Waiting for the network"), "warn", "part")
-        elif not mailing.is_paused and ((is_mine and self._mail_sender.halt is not None) or _is_deferred(mailing)):
+        elif not mailing.is_paused and ((is_mine and self._is_sender_stopped()) or _is_deferred(mailing)):
             self.pill.set_state(_("Waiting"), "warn", "part")
         else:
             state = mailing_text.build_sending_pill(mailing)
@@ -185,7 +188,7 @@ class SendingProgressCard(CardPanel):
         details = [ngettext("{count} e-mail refused", "{count} e-mails refused", refused)] if refused else []
         if not is_mine or (mailing.hold is HoldReason.ELSEWHERE and mailing.seat != self._workstation):
             details.append(_("from the computer of {name}", name=mailing.created_by))
-        elif waiting and not (mailing.is_paused or mailing.hold) and self._mail_sender.halt is None:
+        elif waiting and not (mailing.is_paused or mailing.hold or self._is_sender_stopped()):
             details.append(mailing_text.format_time_left(waiting * self._mail_sender.get_pace_s(mailing.sender)))
             details.append(_("leave the program open"))
         self.details.setText(" · ".join(details))
@@ -203,6 +206,10 @@ class SendingProgressCard(CardPanel):
         if mailing.hold is not None:
             today = mail_sender.to_local_time(mail_sender.now()).date()
             self.strip.set_result("warn", _(mailing.hold.label), mailing.hold.format_risk(today))
+        elif waiting and mail_sender.is_read_only:
+            # After a collision, what the other version sent is recorded only when someone starts working.
+            detail = _("These e-mails may already have been sent. This computer sends nothing while you can only look.")
+            self.strip.set_result("info", _("This progress may be out of date"), detail)
         elif halt is SendingHaltReason.PASSWORD:
             remedy = _("Correct the password. The pending e-mails will then be sent.")
             self.strip.set_result("bad", _("{name} refuses the password", name=name), f"{count} {remedy}")

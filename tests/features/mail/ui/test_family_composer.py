@@ -104,7 +104,9 @@ def test_copy_to_the_second_parent_can_be_declined(opened: MainWindow, hands: Si
     opened.resize(1366, 768)
     hands.wait(300)
     assert composer.options.parent_copies.isVisible()
+    assert "2" in composer.foot.send.text()
     composer.options.parent_copies.click()
+    assert "2" not in composer.foot.send.text()
     assert not composer.wants_parent_copies()
 
 

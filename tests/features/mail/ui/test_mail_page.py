@@ -15,6 +15,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.progress import Progress
 from secretariat.core.routes import MemberRoute
 from secretariat.core.signed_qr_codes import build_card_code
+from secretariat.db.errors import ReadOnlyError
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.mail.commands import QueueMailing
@@ -94,6 +95,14 @@ def test_what_is_leaving_opens_like_the_others_and_says_whom_it_did_not_reach(dr
     assert page.panel._printed.text() == "1 lettre à poster", "nobody said that it was printed"
     assert page.panel.print_all.isVisible()
     assert_no_cut_text(page, allow_elided=True)
+
+
+def test_no_sending_is_promised_while_the_file_can_only_be_read(driver: MailPageDriver) -> None:
+    write_to(driver.app, EMAIL, EMAIL)
+    driver.app.store.read_only_error = ReadOnlyError()
+    card = driver.open().card
+    assert card.details.text() == ""
+    assert "déjà" in card.strip.detail.text()
 
 
 def test_a_person_is_found_as_well_as_a_subject(driver: MailPageDriver) -> None:

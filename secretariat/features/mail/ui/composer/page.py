@@ -112,6 +112,7 @@ class MailComposerPage(BaseComposerPage):
         self.message.edit_requested.connect(self.editing.open)
         self.options.edit_requested.connect(self.editing.open)
         self.options.enclosures_changed.connect(self.refresh_summary)
+        self.options.parent_copies.clicked.connect(self.refresh_summary)
         self.options.proof_requested.connect(self.sending.preview_proof)
         self.list.added.connect(self._add_recipient)
         self.list.member_picker.address_chosen.connect(self._add_address)

@@ -67,6 +67,12 @@ class BackgroundMailSender(QObject):
     def to_local_time(self, at: datetime) -> datetime:
         return self._context.to_local_time(at)
 
+    @property
+    def is_read_only(self) -> bool:
+        """Return whether nothing is sent because the association can only be read."""
+        app = self._context.app
+        return app is not None and app.store.is_read_only
+
     def senders(self) -> set[str]:
         """Return the sender addresses set up on this workstation."""
         app = self._context.app

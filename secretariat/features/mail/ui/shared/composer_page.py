@@ -354,6 +354,8 @@ class BaseComposerPage(Page):
     def count_messages(self) -> tuple[int, int]:
         """Return the numbers of (e-mails, envelopes) to send."""
         emails, envelopes = self.group_deliveries()
+        if self.correspondence is not None and self.wants_parent_copies():
+            emails += self.correspondence.list_parent_copies([addressee for group in emails for addressee in group])
         return len(emails), len(envelopes)
 
     def refresh_summary(self) -> None:
