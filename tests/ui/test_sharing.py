@@ -176,3 +176,12 @@ def test_a_name_is_required_unless_this_computer_has_one(opened: MainWindow) -> 
         assert ("Indiquez votre nom" in dialog.name.accessibleDescription()) != is_accepted
         assert_no_cut_text(dialog)
         dialog.reject()
+
+
+def test_a_name_given_on_joining_is_not_asked_for_again(
+    window: MainWindow, paul: Volunteer, here: Volunteer, home: Path
+) -> None:
+    window.settings.actor = ""
+    _join(window, here, home)
+    assert window.settings.actor == "Inès"
+    assert not window.overlay.notice.isVisible()
