@@ -79,13 +79,14 @@ class CommandContext:
 
     def _follow_new_key(self) -> None:
         """Convert this computer's older copies at the first opening under a key that a colleague made."""
-        from secretariat.core.key_storage import claim_first_opening
+        from secretariat.core.key_storage import is_conversion_due, mark_conversion_done
 
         store = self.app.store
         if store.file is not None and store.key is not None and self.app.shared_folder is not None:
             with suppress(InfrastructureError):  # a full disk must not prevent reading
-                if claim_first_opening(store.key.identifier):
+                if is_conversion_due(store.key.identifier):
                     self.convert_copies(store.file)
+                    mark_conversion_done(store.key.identifier)
 
     def convert_copies(self, file: Path, *, keeps_backups: bool = False) -> None:
         """Put drafts and older copies under the open file's key, and name on stderr the copies that are not."""

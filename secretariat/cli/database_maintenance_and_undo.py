@@ -341,7 +341,7 @@ def repair_database(context: CommandContext, arguments: Any) -> None:
 def encrypt_database(context: CommandContext, arguments: Any) -> None:
     """Encrypt the file under a new key. The key is the last line of stdout, and is out before anything changes."""
     from secretariat.core.encryption import EncryptionKey
-    from secretariat.core.key_storage import claim_first_opening
+    from secretariat.core.key_storage import mark_conversion_done
 
     file, key = _close_for_key_change(context), EncryptionKey.generate()
     echo(
@@ -358,7 +358,7 @@ def encrypt_database(context: CommandContext, arguments: Any) -> None:
         echo_error(_("The file was not changed: the key above is not used."))
         raise
     echo_error(_("The file is encrypted with this key."))
-    claim_first_opening(key.identifier)  # otherwise reopening would convert the backups that are to be kept
+    mark_conversion_done(key.identifier)  # otherwise reopening would convert the backups that are to be kept
     context.app.backup_manager.create_backup()
     context.convert_copies(file, keeps_backups=arguments.keep_backups)
 

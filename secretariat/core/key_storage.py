@@ -174,12 +174,14 @@ def retire_older_keys(key: EncryptionKey, association: str) -> None:
                 _update_entry(identifier, wrapped=None, under_newer_key=encrypt_bytes(older.secret, key).hex())
 
 
-def claim_first_opening(identifier: bytes) -> bool:
-    """Return True the first time that it is called for a key on this computer."""
-    if _read_entries().get(identifier, {}).get("was_opened"):
-        return False
+def is_conversion_due(identifier: bytes) -> bool:
+    """Return whether this computer has yet to put its older copies under a key."""
+    return not _read_entries().get(identifier, {}).get("was_opened")
+
+
+def mark_conversion_done(identifier: bytes) -> None:
+    """Record that the older copies were dealt with. Until then, each opening takes up the conversion again."""
     _update_entry(identifier, was_opened=True)
-    return True
 
 
 def _unwrap_keys(cipher: Any) -> dict[bytes, EncryptionKey]:

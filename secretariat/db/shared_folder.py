@@ -432,7 +432,7 @@ class SharedFolder:
                 if self.obstacle is not None and self.is_writer:
                     self.is_writer, self._is_publication_due = False, True
                     self.on_stopped(self.obstacle)
-                if self._is_publication_due:
+                if self._is_publication_due or (self.is_writer and self._is_copy_exposed):
                     self._publish()
                 self._update_note()
             except FolderUnreachableError as error:

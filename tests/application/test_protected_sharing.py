@@ -135,3 +135,12 @@ def test_a_command_asks_before_it_uses_a_file_that_lost_its_protection(
     monkeypatch.setattr(sys.stdin, "isatty", lambda: True)
     monkeypatch.setattr("builtins.input", lambda: "1")
     assert (run("--db", file, "history").code, read_file_key(file)) == (0, key)
+
+
+def test_an_old_plain_copy_is_replaced_without_waiting_for_a_change(marie: Volunteer, shared_file: Path) -> None:
+    plain = shared_file.read_bytes()
+    key = encrypt_file(marie.file)
+    folder = marie.open().shared_folder
+    shared_file.write_bytes(plain)
+    folder.refresh()
+    assert read_file_key(shared_file) == key

@@ -7,8 +7,10 @@ import shutil
 import sys
 import tempfile
 from collections.abc import Callable
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import pypdfium2
 import pytest
@@ -18,6 +20,7 @@ from sqlalchemy import select
 
 from secretariat.core import key_storage
 from secretariat.core.encryption import EncryptionKey, find_key, forget_keys
+from secretariat.core.errors import OperationCancelledError
 from secretariat.core.i18n import N_
 from secretariat.core.questions import ActionQuestion
 from secretariat.core.user_dirs import keys_folder, logs_folder
@@ -34,6 +37,7 @@ from secretariat.ui.shell.protection import NewKeyDialog, ProtectionDialog
 from secretariat.ui.shell.sharing import SharingDialog, share_through
 from secretariat.ui.shell.unlock import KeyStepsDialog, UnlockDialog
 from tests.helpers.cli.runner import Run
+from tests.helpers.encrypted_files import encrypt_file
 from tests.helpers.protection import PASSWORD, find_readable_files, quick_passwords  # noqa: F401
 from tests.helpers.shared_association import create_club
 from tests.helpers.ui.members_sample import type_in
@@ -251,6 +255,18 @@ def test_another_computer_asks_for_the_sheet_and_protects_its_backups_unasked(
         settle(opened)
         close(opened, qtbot)
     assert (unlocking, questions, backup.read_bytes()[:16]) == ([], [], key.identifier)
+
+
+def test_backups_are_protected_although_the_first_opening_was_cut_short(window: MainWindow, home: Path) -> None:
+    file = create_club(home / "Club.secretariat", window.settings)
+    backup = make_backup(file, now=datetime.now(UTC), member_count=1, is_manual=True).path
+    key = encrypt_file(file)
+    with patch("secretariat.ui.shell.protection.reencrypt_copies", side_effect=OperationCancelledError):
+        window.open_target(str(file))
+        settle(window)
+    window.opening.reopen()
+    settle(window)
+    assert backup.read_bytes()[:16] == key.identifier
 
 
 def test_after_a_new_key_one_password_opens_the_file_and_restores_an_older_backup(

@@ -296,14 +296,14 @@ def follow_opened_key(window: Any) -> None:
 
     def work(_progress: Progress) -> bool:
         key_storage.retire_older_keys(key, read_association_identity(file))
-        if not key_storage.claim_first_opening(key.identifier):
+        if not key_storage.is_conversion_due(key.identifier):
             return False
         convert_leftovers(file)
         shutil.rmtree(ensure_private_temp_folder("looks"), ignore_errors=True)
         return True
 
-    def on_done(is_first_opening: bool) -> None:
-        if is_first_opening and window.context.app is app:
+    def on_done(is_conversion_due: bool) -> None:
+        if is_conversion_due and window.context.app is app:
             _encrypt_copies(window, reports_success=False)
 
     act(window.context, work, on_done=on_done, owner=window).hide_progress()
@@ -328,6 +328,7 @@ def _encrypt_copies(window: Any, *, reports_success: bool) -> None:
 
     def work(_progress: Progress) -> list[Path]:
         reencrypt_copies(app.store.file)
+        key_storage.mark_conversion_done(app.store.key.identifier)
         return _list_readable_copies(app)
 
     def on_done(remaining: list[Path]) -> None:
