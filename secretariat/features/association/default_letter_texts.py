@@ -8,13 +8,15 @@ from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_
 from secretariat.core.resources import resource_path
 
+_BUNDLED_NAME = re.compile(r"[a-z0-9_-]{1,64}")
 _HEADCOUNT_CLAUSE = re.compile(r"\{% if headcount %\}.*?\{% endif %\}")
 
 
 def load_default_template(name: str, *, has_organisations: bool = True) -> str:
     """Load the bundled body of a letter template. Raises ``UserError`` if the name is unknown."""
     file = resource_path("templates", f"{name}.txt")
-    if not file.is_file():
+    # A custom template's name is typed by the user, and must not reach the file system.
+    if not _BUNDLED_NAME.fullmatch(name) or not file.is_file():
         raise NotFoundError(N_("There is no letter template named “{name}”."), name=name)
     body = file.read_text(encoding="utf-8")
     return body if has_organisations else _HEADCOUNT_CLAUSE.sub("", body)

@@ -254,6 +254,14 @@ def test_signatories_sign_in_their_order(founded: Application) -> None:
         SaveSignatory(name="", title="Président")
 
 
+def test_the_name_of_a_template_is_never_used_as_a_path(founded: Application) -> None:
+    name = "letter:" + "long" * 100
+    founded.association.set_template(SetTemplate(name=name, body="Bonjour"))
+    assert founded.association.template(name) == "Bonjour"
+    with pytest.raises(NotFoundError):
+        founded.association.template("../templates/subjects")
+
+
 def test_a_changed_template_replaces_the_bundled_one(founded: Application) -> None:
     service = founded.association
     for body in ("Madame, Monsieur,", "Cher adhérent,"):
