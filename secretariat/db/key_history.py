@@ -22,7 +22,9 @@ from secretariat.db.file_lineage_check import hash_path, read_association_identi
 from secretariat.db.raw_sqlite import raw_connection
 
 FORMER_KEY = "former_key"  # among the values of the journal entry that records a change of key
-_KEY_CHANGES = f"""SELECT message_values FROM journal_entry WHERE message_values LIKE '{{"{FORMER_KEY}":%'"""
+_KEY_CHANGES = (
+    f"""SELECT message_values FROM journal_entry WHERE message_values LIKE '{{"{FORMER_KEY}":%' ORDER BY id"""
+)
 
 
 def read_expected_identifier(file: Path) -> bytes:
@@ -61,11 +63,22 @@ def weakens_protection(copy: Path, file: Path) -> bool:
     refused = _read_history(file)
     with suppress(KeyRequiredError, sqlite3.Error, ValueError, TypeError), raw_connection(file) as connection:
         refused += key_storage.list_foreign_identifiers(read_association_identity(file))
-        # The journal also names the keys that this computer never had.
-        refused += [bytes.fromhex(json.loads(values)[FORMER_KEY]) for (values,) in connection.execute(_KEY_CHANGES)]
+        refused += _list_earlier_identifiers(connection, expected)
         if key_storage.opens_key(find_key(expected), header):
             return True
     return any(matches_identifier(header, identifier) for identifier in refused if identifier)
+
+
+def _list_earlier_identifiers(connection: sqlite3.Connection, current: bytes) -> list[bytes]:
+    """List the keys that the journal says were replaced before ``current``, even those that this computer never had."""
+    identifiers = []
+    for (values,) in connection.execute(_KEY_CHANGES).fetchall():
+        identifier = bytes.fromhex(json.loads(values)[FORMER_KEY])
+        # After an accepted plain copy, newer keys may follow. Refusing them would split the computers for good.
+        if matches_identifier(identifier, current):
+            break
+        identifiers.append(identifier)
+    return identifiers
 
 
 def _get_history_file(file: Path) -> Path:

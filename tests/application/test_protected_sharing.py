@@ -78,6 +78,21 @@ def test_a_former_key_never_comes_back_even_to_a_computer_that_joined_later(
     assert read_file_key(shared_file) == key
 
 
+def test_a_computer_that_missed_a_change_of_key_still_takes_the_newer_key(
+    marie: Volunteer, paul: Volunteer, shared_file: Path, tmp_path: Path
+) -> None:
+    encrypt_file(visit(marie))
+    visit(marie)
+    visit(paul)
+    newer_key = encrypt_file(marie.file)
+    decrypted = Path(shutil.copy(marie.file, tmp_path / "decrypted"))
+    decrypt_file(decrypted)
+    shutil.copy(decrypted, shared_file)
+    visit(paul, True, False)  # he keeps his key, with a journal that calls both keys former
+    visit(marie, False)
+    assert read_file_key(visit(paul)) == read_file_key(shared_file) == newer_key
+
+
 def test_a_plain_conflicted_copy_is_kept_encrypted_and_removed_but_not_taken(
     marie: Volunteer, shared_file: Path, tmp_path: Path
 ) -> None:

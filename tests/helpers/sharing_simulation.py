@@ -165,6 +165,7 @@ class Computer:
         assert self.local_file is not None
         self.close()
         change_file_key(self.local_file, key, now=self.now, actor=self.name, workstation=self.name)
+        self.now += timedelta(microseconds=1)  # opening may add an entry too, and entries are told apart by their time
         self.open()
 
     def read_reports(self) -> None:
