@@ -289,3 +289,22 @@ def test_texts_follow_their_titles_and_a_move_is_to_be_declared(club: MainWindow
     dialog(FinishDialog).submit_button.click()
     wait()
     assert "le nouveau siège" in visible_text(view.signed)
+
+
+def test_a_vote_by_college_opens_although_nobody_is_on_the_roll(window: MainWindow, home: Path) -> None:
+    file = home / "empty.secretariat"
+    app = bootstrap.new_association(file, Settings(actor="Catherine Bertin"))
+    create_club(app)
+    set_rule(app, "votes_by_college", True, MeetingKind.ORDINARY)
+    app.close_without_backup()
+    window.open_target(str(file))
+    settle(window)
+    page = create_past_assembly(window)
+    page.attendance.next_button.click()
+    settle(window)
+    item = next(item for item in page.view.detail.agenda if item.ballot != "none")
+    click_fact(page.minutes, item.title, "Pour")
+    settle(window)
+    vote = dialog(FactDialog)
+    assert "for_0" in vote.form.fields
+    vote.reject()

@@ -259,7 +259,7 @@ def _get_tallies_by_college(location: MinutesLocation, fact: ResolutionFact | No
     meeting = location.page.live_meeting
     colleges = [""]
     if meeting.statutes.votes_by_college:
-        colleges = sorted({elector.college for elector in meeting.electors if elector.may_vote})
+        colleges = sorted({elector.college for elector in meeting.electors if elector.may_vote}) or colleges
     recorded = {"": fact.in_room} if fact is not None else {}
     if fact is not None and not fact.advance_count:  # the figures of a college do not tell its votes in advance apart
         recorded |= {result.college: result.tally for result in fact.colleges}
