@@ -163,9 +163,15 @@ class WriteUnit(ReadUnit):
                 setattr(row, key, current)
 
     def add(self, row: R) -> R:
-        """Insert a row and give it its id."""
+        """Insert a row and give it its id. Raises ``NotFoundError`` if it refers to a record that is gone."""
         self.session.add(row)
-        self.session.flush()
+        try:
+            self.session.flush()
+        except IntegrityError as error:
+            if not _is_foreign_key_violation(error):
+                raise
+            # An open form may still offer what an undo or a colleague has removed.
+            raise NotFoundError(N_("Something that you chose no longer exists. Check your choices.")) from error
         return row
 
     def save(self, kind: type[R], row_id: int | None, request: Any, **extra_values: Any) -> R:
@@ -396,3 +402,8 @@ def _on_after_delete(_mapper: Mapper[Any], _connection: object, target: Record) 
     _get_write_unit(target).row_changes.append(
         RowChange(target.__tablename__, target.id, target.id, "delete", before=_serialize_columns(target))
     )
+
+
+def _is_foreign_key_violation(error: IntegrityError) -> bool:
+    # PostgreSQL translates its messages but has a standard code; SQLite's message never varies.
+    return getattr(error.orig, "sqlstate", "") == "23503" or "FOREIGN KEY constraint failed" in str(error.orig)
