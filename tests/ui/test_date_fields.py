@@ -19,7 +19,6 @@ from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.features.accounts_tab.ui.transaction_forms import ReceivableForm
 from secretariat.features.dues.ui.due_and_payment_side_forms import build_bounce_form, build_cancel_payment_form
 from secretariat.features.members.importing.importable_fields import FIELDS, MemberImportField
-from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -102,7 +101,7 @@ def _fields(calls: Iterable[CallSite]) -> Iterator[tuple[str, DateTense | None]]
     A field kept beside the columns names its tense where it is declared; it is looked at in its form, below.
     """
     for call in calls:
-        if call.caller is RecordForm.add_date:  # its tense is required, which tells it from the method of ``Columns``
+        if call.caller is FormWidget.add_date:  # its tense is required, which tells it from the method of ``Columns``
             yield from ((repr(outer), tense) for outer in find_calls(call.caller) if (tense := _find_tense(outer)))
         elif _forwards_tense(call):
             outer_calls = [outer for outer in list_calls(call.module) if outer.is_call_of(call.caller)]

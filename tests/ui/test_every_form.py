@@ -49,7 +49,6 @@ from secretariat.features.member_directory.ui.import_questions import ImportRate
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
-from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
 from secretariat.ui.shell.settings.user_name_language_and_theme import WorkstationSection
@@ -115,9 +114,9 @@ def signed_forms(monkeypatch: pytest.MonkeyPatch) -> None:
     """Each form tells its ``maker``: a way that leads to another one than it says proves nothing."""
     build = FormWidget.__init__
 
-    def signing(form: FormWidget, parent: QWidget | None = None) -> None:
-        build(form, parent)
-        frame = sys._getframe(2 if isinstance(form, RecordForm) else 1)
+    def signing(form: FormWidget, *arguments: object, **options: object) -> None:
+        build(form, *arguments, **options)
+        frame = sys._getframe(1)
         form.setProperty("maker", f"{frame.f_globals['__name__']}:{frame.f_code.co_qualname}".removesuffix(".__init__"))
 
     monkeypatch.setattr(FormWidget, "__init__", signing)
@@ -296,8 +295,8 @@ def test_what_is_recorded_once_its_form_was_left_is_no_draft(
 
 
 def test_every_form_is_walked() -> None:
-    builders = {call.caller for kind in (FormWidget, RecordForm) for call in find_calls(kind, UI)}
-    builders |= find_subclasses(FormWidget, UI) - {RecordForm}
+    builders = {call.caller for call in find_calls(FormWidget, UI)}
+    builders |= find_subclasses(FormWidget, UI)
     assert (
         builders
         == {form_source for openers in ALL_OPENERS.values() for form_source, _opener in openers} | ELSEWHERE.keys()

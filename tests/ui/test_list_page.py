@@ -11,10 +11,9 @@ from secretariat.features.members.commands import SaveCollege
 from secretariat.features.members.rows import CollegeRow
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListPage
-from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.widgets.validated_form_grid import set_control_value
+from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 from tests.helpers.ui.windows import settle
 
 pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
@@ -34,7 +33,7 @@ class CollegesPage(ListPage[CollegeRow]):
         return RecordSummary(row.name)
 
     def edit(self, row: CollegeRow | None) -> None:
-        form = RecordForm(self.context, "college", row)
+        form = FormWidget(self.context, "college", row)
         name = form.add_text("name", "Name", row.name if row else "", required=True)
         self.open_form(
             form,

@@ -7,7 +7,7 @@ from dataclasses import asdict, fields
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, ngettext, pgettext
@@ -284,13 +284,13 @@ def _add_debtor_fields(form: FormWidget, details: DebtorDetails, territory: Terr
     if is_new:
         kinds = [(PartyKind.ORGANISATION, _("A business")), (PartyKind.PERSON, _("An individual"))]
         form.add("kind", _("Issued to"), ComboField(kinds))
-    form.add("street", _("Address"), QLineEdit(), required=True)
-    form.add("postcode", _("Postcode"), QLineEdit(), 4)
-    form.add("city", _("City"), QLineEdit(), 8, required=True)
-    form.add("country", _("Country"), QLineEdit(), help=_("Leave empty for France."))
+    form.add_text("street", _("Address"), required=True)
+    form.add_text("postcode", _("Postcode"), span=4)
+    form.add_text("city", _("City"), span=8, required=True)
+    form.add_text("country", _("Country"), help=_("Leave empty for France."))
     if territory is Territory.METROPOLE:
-        form.add("siret", _("SIRET"), QLineEdit(), help=_("Optional"))
-    form.add("email", _("E-mail"), QLineEdit(), help=_("Optional"))
+        form.add_text("siret", _("SIRET"), help=_("Optional"))
+    form.add_text("email", _("E-mail"), help=_("Optional"))
     form.set_values({key: value for key, value in asdict(details).items() if key in form.fields})
 
 
@@ -313,7 +313,7 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, conte
         help=_("If in doubt, ask your accountant. The amount owed does not change: it includes the tax."),
     )
     if count == 1:
-        form.add("order_reference", _("Order number"), QLineEdit(), help=_("Optional"))
+        form.add_text("order_reference", _("Order number"), help=_("Optional"))
     if non_member is not None:
         _add_debtor_fields(form, non_member, book.territory, is_new=debts[0].party_id is None)
     if names := ", ".join(dict.fromkeys(debt.name for debt in offered if debt not in debts)):
@@ -363,7 +363,7 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, conte
 def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: FormDrafts) -> SideForm:
     """Build the form that cancels an invoice by a credit note."""
     form = FormWidget()
-    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True, help=_("Printed on the credit note."))
+    form.add_text("reason", pgettext("dues", "Reason"), required=True, help=_("Printed on the credit note."))
     answers = [
         (None, _("To choose")),
         ("no", _("No, it is no longer owed")),

@@ -45,12 +45,11 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListGroupPage, ListPage
 from secretariat.ui.kit.menus import MenuItem
-from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.open_external import open_external_url
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.validated_form_grid import set_control_value
+from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 
 class PressPage(ListGroupPage):
@@ -150,7 +149,7 @@ class PressReleaseList(ListPage[ReleaseRow]):
     def open_release_dialog(self, row: ReleaseRow | None, defaults: ReleaseDefaults) -> None:
         if self.findChild(FormDialog):  # the user clicked twice while the figures were computed
             return
-        form, embargo = RecordForm(self.context, "release", row), row.embargo_at if row else None
+        form, embargo = FormWidget(self.context, "release", row), row.embargo_at if row else None
         hint = _("For example “120 first aiders trained in a year”.")
         title = form.add_text("title", _("Title"), row.title if row else "", required=True, help=hint)
         hint = _("The essentials in a few lines: who, what, where, when and why.")
@@ -271,7 +270,7 @@ class PressContactList(ListPage[PressContactRow]):
         return [self.get_edit_action(row), copy, self.get_delete_action(row)]
 
     def edit(self, row: PressContactRow | None) -> None:
-        form = RecordForm(self.context, "press-contact", row)
+        form = FormWidget(self.context, "press-contact", row)
         media, areas = [contact.medium for contact in self.rows], [contact.area for contact in self.rows]
         medium = form.add_text(
             "medium", _("Outlet or partner"), row.medium if row else "", required=True, suggestions=media
@@ -383,7 +382,7 @@ class PressCoverageList(ListPage[CoverageRow]):
         return [(_("Read the article"), open_link, bool(row.link)), *super().list_actions(row)]
 
     def edit(self, row: CoverageRow | None, release_id: int | None = None) -> None:
-        form, contacts = RecordForm(self.context, "coverage", row), self._press.contacts.rows
+        form, contacts = FormWidget(self.context, "coverage", row), self._press.contacts.rows
         media = [contact.medium for contact in contacts] + [article.medium for article in self.rows]
         authors, dispatches = [contact.name for contact in contacts], [article.dispatch for article in self.rows]
         releases = [(None, NOTHING), *((release.id, release.title) for release in self._press.releases.rows)]

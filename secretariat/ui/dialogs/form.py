@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Any
+from typing import Any, TypeVar
 
 from PySide6.QtCore import QSize
 
@@ -17,6 +17,8 @@ from secretariat.ui.widgets.form_to_command import build_command_from_form, show
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.record_editor import FormErrorSummary, format_edit_conflict_message
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+T = TypeVar("T")
 
 
 class FormDialog(ModalDialog):
@@ -62,9 +64,9 @@ class FormDialog(ModalDialog):
         form.submitted.connect(self.submit)
         self.problems.chosen.connect(form.focus)
 
-    def begin(self, values: dict[str, Any]) -> None:
-        """Fill the form with initial values, restore any draft and open the dialog."""
-        self.form.set_values(values)
+    def begin(self, values: dict[str, Any] | None = None) -> None:
+        """Fill the form with any further values, restore any draft and open the dialog."""
+        self.form.set_values(values or {})
         self.enable_draft(self._context.drafts, self._draft_name, self.form)
         self.finished.connect(lambda _result: self._page.show_pending_drafts())
         self.open()
@@ -110,3 +112,33 @@ class FormDialog(ModalDialog):
         self.accept()
         if then is not None:
             then()
+
+
+def open_record_dialog(
+    page: Page,
+    form: FormWidget,
+    title: str,
+    build_command: Callable[[], T],
+    save: Callable[[T], int],
+    *,
+    size: QSize,
+    then: Callable[[int], object],
+    over: ModalDialog | None = None,
+) -> FormDialog:
+    """Show a form in a dialog. ``save`` runs in a worker thread; ``then`` receives the id that it returns."""
+    saved_ids: list[int] = []
+    dialog = FormDialog(
+        page,
+        form,
+        title=title,
+        verb=_("Save"),
+        size=size,
+        make=lambda _values: build_command(),
+        send=lambda command: saved_ids.append(save(command)),
+        then=lambda: saved_ids and then(saved_ids[-1]),
+        draft_name=form.draft_name,
+        over=over,
+    )
+    dialog.begin({})
+    form.focus(next(iter(form.fields)))
+    return dialog

@@ -14,11 +14,11 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.form import open_record_dialog
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.list_pane import ListPane
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu
-from secretariat.ui.kit.record_form import RecordForm, open_record_dialog
 from secretariat.ui.kit.record_inspector import RecordInspector, RecordSummary
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
@@ -27,6 +27,7 @@ from secretariat.ui.widgets.basic_controls import add_page, button, column, labe
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Toolbar
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -156,13 +157,13 @@ class ListPage(Page, Generic[R]):
         return _("Delete"), partial(self._request_delete, row), self.permission
 
     def open_form(
-        self, form: RecordForm, title: str, build_command: Callable[[], C], save: Callable[[C], int], *, hint: str = ""
+        self, form: FormWidget, title: str, build_command: Callable[[], C], save: Callable[[C], int], *, hint: str = ""
     ) -> None:
         """Show a form beside the list. ``save`` runs in a worker thread and returns the id of the row to select."""
         self.pane.edit_beside(form, title, build_command, save, hint=hint, then=self.select_row)
 
     def open_dialog(
-        self, form: RecordForm, title: str, build_command: Callable[[], C], save: Callable[[C], int], *, size: QSize
+        self, form: FormWidget, title: str, build_command: Callable[[], C], save: Callable[[C], int], *, size: QSize
     ) -> None:
         """Show a form that is too long for the side panel in a dialog; otherwise as ``open_form``."""
         open_record_dialog(self, form, title, build_command, save, size=size, then=self.select_row)

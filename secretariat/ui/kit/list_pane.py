@@ -15,9 +15,9 @@ from secretariat.core.i18n import _
 from secretariat.ui.actions import confirm_duplicate_payment, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
-from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH, ListWithSidePanel, SideForm
 from secretariat.ui.widgets.layout_containers import EmptyState, Inspector
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 C = TypeVar("C")
 T = TypeVar("T")
@@ -59,7 +59,7 @@ class ListPane(ListWithSidePanel):
 
     def edit_beside(
         self,
-        form: RecordForm,
+        form: FormWidget,
         title: str,
         build_command: Callable[[], C],
         save: Callable[[C], T],

@@ -35,7 +35,7 @@ class KeyStepsDialog(ModalDialog):
     def __init__(self, window: Any, title: str) -> None:
         super().__init__(window, title)
         self.context = window.context
-        self.form = FormWidget(self)
+        self.form = FormWidget(parent=self)
         self.problem = label("", tone="bad", wrap=True)
         self.problem.hide()
         self.body.addWidget(self.form)

@@ -1,9 +1,11 @@
-"""Provide a grid of fields with value access, validation, drafts and Enter key navigation."""
+"""Build a form: declare each field once with its value, and get validation, drafts and Enter key navigation."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from typing import Any
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from datetime import date, time
+from functools import partial
+from typing import TYPE_CHECKING, Any, Literal, Protocol, TypedDict, TypeVar, Unpack, overload
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QFocusEvent, QKeyEvent, QKeySequence
@@ -19,21 +21,50 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _
+from secretariat.core.i18n import TextChoices, _, get_choice_labels
 from secretariat.core.postcode_lookup import find_communes
 from secretariat.ui.ensure_visible import scroll_into_view
+from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import column, divider_line, label, set_layout_spacing
-from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField, FieldRow
 from secretariat.ui.widgets.tag_and_town_fields import CommuneCompleter
+
+if TYPE_CHECKING:
+    from secretariat.ui.context import UiContext
 
 FieldValidator = Callable[[Any], tuple[str, str] | None]
 COLUMNS = 12
 ORIGINAL_VALUES_KEY = "before"
 _NOTE_HEIGHT = 104
 _NARROW_SPAN = 2
+_NOT_GIVEN = object()  # None is a value: it empties a control
+
+T = TypeVar("T")
+W = TypeVar("W", bound=QWidget)
+E = TypeVar("E", bound=TextChoices)
+
+
+class VersionedRow(Protocol):
+    """Describe the row of a record that can be edited; its version detects another user's change."""
+
+    @property
+    def id(self) -> int: ...
+
+    @property
+    def version(self) -> int: ...
+
+
+class FieldOptions(TypedDict, total=False):
+    """Hold the options that every kind of field takes; see ``FormWidget.add``."""
+
+    span: int
+    help: str
+    missing: str
+    check: FieldValidator | None
 
 
 def get_control_value(control: QWidget) -> Any:
@@ -120,6 +151,10 @@ def make_field_validator(
 class FormWidget(QWidget):
     """Lay out fields on a twelve-column grid.
 
+    Each ``add_…`` method takes a key, a label and the initial value, and returns a function that reads the value
+    entered; ``add`` takes any other control. Use the name of the command's field as the key, so that its errors appear
+    beside the field.
+
     Emits ``changed`` on each user edit, and ``submitted`` on Ctrl+Enter, Ctrl+S, or Enter in the last field. A field's
     ``check`` receives the value and returns ``(state, text)`` or None.
     """
@@ -127,8 +162,20 @@ class FormWidget(QWidget):
     changed = Signal(str)
     submitted = Signal()
 
-    def __init__(self, parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        context: UiContext | None = None,
+        name: str = "",
+        row: VersionedRow | None = None,
+        *,
+        parent: QWidget | None = None,
+    ) -> None:
+        """Create a form for the record of ``row``, or for a new one. ``name`` starts the name of its draft."""
         super().__init__(parent)
+        self._read_today = context.today if context else None
+        self.record_id = row.id if row else None
+        self.version = row.version if row else None
+        self.draft_name = f"{name}:{row.id if row else 'new'}"
         self.fields: dict[str, FieldRow] = {}
         self._checks: dict[str, FieldValidator] = {}
         self._required: dict[str, str] = {}
@@ -170,6 +217,7 @@ class FormWidget(QWidget):
         control: QWidget,
         span: int = COLUMNS,
         *,
+        value: object = _NOT_GIVEN,
         required: bool = False,
         check: FieldValidator | None = None,
         help: str = "",
@@ -178,7 +226,10 @@ class FormWidget(QWidget):
         """Add a labelled field that spans ``span`` of the twelve columns.
 
         ``key`` is the name of the command's field. ``missing`` is the error shown if a required field is empty.
+        Without ``value``, the control keeps what it shows.
         """
+        if value is not _NOT_GIVEN:
+            set_control_value(control, value)
         field = FieldRow(text, control, required=required, help=help)
         if isinstance(control, (QPlainTextEdit, QTextEdit)):
             control.setTabChangesFocus(True)
@@ -204,6 +255,109 @@ class FormWidget(QWidget):
         if key.endswith("city"):
             self._link_town_to_postcode(key)
         return field
+
+    def get_control(self, key: str, kind: type[W]) -> W:
+        """Return the widget of a field, to connect its signals."""
+        control = self.fields[key].control
+        assert isinstance(control, kind)
+        return control
+
+    def _add_control(
+        self, key: str, label: str, control: QWidget, value: object, required: bool, options: FieldOptions
+    ) -> Callable[[], T]:
+        self.add(key, label, control, value=value, required=required, **options)
+        return partial(self.value, key)
+
+    def add_text(
+        self,
+        key: str,
+        label: str,
+        value: str | None = "",
+        *,
+        required: bool = False,
+        suggestions: Iterable[str] = (),
+        **options: Unpack[FieldOptions],
+    ) -> Callable[[], str]:
+        """Add one line of text, completed from ``suggestions`` while typing."""
+        edit = QLineEdit()
+        if words := sorted(set(filter(None, suggestions))):
+            edit.setCompleter(make_completer(words, edit, label))
+        return self._add_control(key, label, edit, value, required, options)
+
+    def add_paragraphs(
+        self,
+        key: str,
+        label: str,
+        value: str | None = "",
+        *,
+        required: bool = False,
+        height: int = _NOTE_HEIGHT,
+        **options: Unpack[FieldOptions],
+    ) -> Callable[[], str]:
+        """Add a text of several lines, ``height`` pixels high."""
+        edit = QPlainTextEdit()
+        edit.setFixedHeight(height)
+        return self._add_control(key, label, edit, value, required, options)
+
+    def add_checkbox(
+        self, key: str, label: str, value: bool = False, *, text: str, **options: Unpack[FieldOptions]
+    ) -> Callable[[], bool]:
+        """Add a check box with ``text`` beside it."""
+        return self._add_control(key, label, QCheckBox(text), value, False, options)
+
+    @overload
+    def add_date(
+        self,
+        key: str,
+        label: str,
+        value: date | None = None,
+        *,
+        required: Literal[True],
+        tense: DateTense,
+        **options: Unpack[FieldOptions],
+    ) -> Callable[[], date]: ...
+
+    @overload
+    def add_date(
+        self, key: str, label: str, value: date | None = None, *, tense: DateTense, **options: Unpack[FieldOptions]
+    ) -> Callable[[], date | None]: ...
+
+    def add_date(
+        self,
+        key: str,
+        label: str,
+        value: date | None = None,
+        *,
+        required: bool = False,
+        tense: DateTense,
+        **options: Unpack[FieldOptions],
+    ) -> Callable[[], date | None]:
+        """Add a date; ``tense`` decides the year of a date typed without one."""
+        assert self._read_today is not None, "a form with dates needs the context, which knows today's date"
+        return self._add_control(key, label, DateEdit(tense, today=self._read_today), value, required, options)
+
+    def add_time(
+        self,
+        key: str,
+        label: str,
+        value: time | None = None,
+        *,
+        required: bool = False,
+        **options: Unpack[FieldOptions],
+    ) -> Callable[[], time | None]:
+        """Add a time of day."""
+        return self._add_control(key, label, TimeEdit(), value, required, options)
+
+    def add_enum(self, key: str, label: str, value: E, **options: Unpack[FieldOptions]) -> Callable[[], E]:
+        """Add a choice among the members of the enumeration that ``value`` belongs to."""
+        combo = EnumField(type(value), get_choice_labels(type(value)))
+        return self._add_control(key, label, combo, value, False, options)
+
+    def add_choice(
+        self, key: str, label: str, value: T, choices: Sequence[tuple[T, str]], **options: Unpack[FieldOptions]
+    ) -> Callable[[], T]:
+        """Add a choice among (value, text) pairs."""
+        return self._add_control(key, label, ComboField(choices), value, False, options)
 
     def _link_town_to_postcode(self, key: str) -> None:
         """Complete a town field from the matching postcode field, for French addresses."""

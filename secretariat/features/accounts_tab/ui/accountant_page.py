@@ -111,7 +111,7 @@ class PeriodField(ComboField):
             then=lambda: self.chosen.emit(entered_spans[-1]),
             size=QSize(520, 260),
             draft_name="period",
-        ).begin({})
+        ).begin()
 
 
 def _format_years(span: AccountingPeriod) -> str:
@@ -122,7 +122,7 @@ def _format_years(span: AccountingPeriod) -> str:
 def open_unlock_dialog(page: Page, accounts: PeriodAccounts) -> None:
     """Ask for a reason, then unlock the displayed period and all later ones."""
     form, first_on = FormWidget(), accounts.span.first_on
-    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True)
+    form.add_text("reason", pgettext("dues", "Reason"), required=True)
     FormDialog(
         page,
         form,
@@ -133,7 +133,7 @@ def open_unlock_dialog(page: Page, accounts: PeriodAccounts) -> None:
         send=page.context.opened.closing.unlock,
         size=QSize(600, 280),
         draft_name=f"unlocking:{first_on}",
-    ).begin({})
+    ).begin()
 
 
 @needs(Permission.MONEY)

@@ -23,14 +23,14 @@ from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKind
 from secretariat.ui.actions import act
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.menus import MenuItem
-from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.widgets.basic_controls import button, wrap_layout
 from secretariat.ui.widgets.basic_controls import row as build_row
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
-def _add_ledger_number(form: RecordForm, number: str) -> Callable[[], str]:
+def _add_ledger_number(form: FormWidget, number: str) -> Callable[[], str]:
     """Add the number that the accountant uses, behind a link. The reader gives an empty text if it is unchanged."""
     read = form.add_text("ledger_number", _("Number in the accountant’s file"), number)
     field = form.fields["ledger_number"]
@@ -118,7 +118,7 @@ class AccountsList(BookList[AccountRow]):
         self._request_edit(None)
 
     def edit(self, row: AccountRow | None) -> None:
-        form = RecordForm(self.context, "account", row)
+        form = FormWidget(self.context, "account", row)
         name = form.add_text("name", _("Name"), row.name if row else "", required=True)
         is_cheques = row is not None and row.kind is AccountKind.CHEQUES
         kinds = [(kind, _(kind.label)) for kind in AccountKind if (kind is AccountKind.CHEQUES) == is_cheques]
@@ -153,7 +153,7 @@ def open_opening_balances_form(beside: BookList[BookLine], first_on: date) -> No
     """Ask what each account held at the start, and what a savings account held if there is none yet."""
     book = beside.host.book
     ledger = beside.context.opened.ledger
-    form = RecordForm(beside.context, "opening_balances", None)
+    form = FormWidget(beside.context, "opening_balances", None)
     opened_on = form.add_date("opened_on", _("Date of the balances"), first_on, required=True, tense=DateTense.PAST)
     accounts = [row for row in book.accounts if not row.is_closed and row.kind is not AccountKind.CHEQUES]
     commands = {f"balance_{row.id}": _build_account_command(row) for row in accounts if row.opened_on is None}
@@ -222,7 +222,7 @@ class FinanceCategoriesList(BookList[FinanceCategoryRow]):
         self._request_edit(None)
 
     def edit(self, row: FinanceCategoryRow | None) -> None:
-        form = RecordForm(self.context, "finance_category", row)
+        form = FormWidget(self.context, "finance_category", row)
         name = form.add_text("name", _("Name"), row.name if row else "", required=True)
         kinds = [(kind, _format_kind(kind)) for kind in CategoryKind if not (row and row.key) or kind is row.kind]
         kind = form.add_choice("kind", _("Type"), row.kind if row else CategoryKind.EXPENSE, kinds)

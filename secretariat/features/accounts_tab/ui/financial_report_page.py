@@ -215,7 +215,7 @@ def open_treasurer_comment_dialog(page: Page, report: FinancialReport) -> None:
     text = QPlainTextEdit()
     text.setFixedHeight(200)
     form = FormWidget()
-    form.add("text", _("Treasurer’s comment"), text, help=_("It is printed under the tables."))
+    form.add("text", _("Treasurer’s comment"), text, value=report.comment, help=_("It is printed under the tables."))
     FormDialog(
         page,
         form,
@@ -224,7 +224,7 @@ def open_treasurer_comment_dialog(page: Page, report: FinancialReport) -> None:
         make=lambda values: SaveTreasurerComment(year=report.year, text=values["text"], over=report.comment),
         send=page.context.opened.ledger.save_report_comment,
         draft_name=f"treasurer_comment:{report.year}",
-    ).begin({"text": report.comment})
+    ).begin()
 
 
 class FinancialReportPage(Page):

@@ -32,13 +32,14 @@ from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKind, P
 from secretariat.features.ledger.ui.shared.pickers import AccountComboBox, CategoryComboBox
 from secretariat.features.members.rows import PayerRow
 from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.dialogs.form import open_record_dialog
 from secretariat.ui.kit.file_button import FileButton
-from secretariat.ui.kit.record_form import RecordForm, open_record_dialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _NEW_CATEGORY = -1
 _EXTRA_CATEGORY_COUNT = 5
@@ -96,7 +97,7 @@ class CounterpartyEdit(QLineEdit):
         return ("help", _("This name is not a member’s. It is kept as you typed it.")) if self.other_name else None
 
 
-class BookForm(RecordForm):
+class BookForm(FormWidget):
     """Provide the fields that the forms of the book share; ``update_fields`` shows those that the input calls for."""
 
     def prepare(self, setting: FormSetting) -> None:
@@ -179,7 +180,7 @@ def ask_new_category(
     page: Page, kind: CategoryKind, then: Callable[[int, str], object], over: ModalDialog | None = None
 ) -> None:
     """Ask for the name of a category and add it; ``then`` receives its id and name."""
-    form = RecordForm(page.context, f"new_category:{kind}", None)
+    form = FormWidget(page.context, f"new_category:{kind}", None)
     name = form.add_text("name", _("Name"), "", required=True)
     open_record_dialog(
         page,
@@ -554,7 +555,7 @@ class RefundForm(BookForm):
         return RecordRefund(transaction_id=self._original_id, **{key: self.value(key) for key in self.fields})
 
 
-class ClaimWaiverForm(RecordForm):
+class ClaimWaiverForm(FormWidget):
     """Enter the date on which a volunteer gave up an expense claim, which decides the year of the gift."""
 
     def __init__(self, page: Page, claim: ReceivableRow) -> None:

@@ -89,33 +89,33 @@ class IdentitySection(FormSection):
 
     def _add_identity_fields(self, form: FormWidget) -> None:
         form.add_section(_("Identity"))
-        form.add("name", _("Name of the association"), QLineEdit(), 8, required=True)
-        form.add("short_name", _("Short name"), QLineEdit(), 4)
+        form.add_text("name", _("Name of the association"), span=8, required=True)
+        form.add_text("short_name", _("Short name"), span=4)
         form.add("member_kind", _("Your members are"), self.member_kind, 4, check=self._explain_member_kind)
         form.add("year_kind", _("Type of year"), self.kind, 5)
         form.add("year_start_month", _("The year starts in"), self.month, 3)
-        form.add("tagline", _("Subtitle on letters"), QLineEdit(), 12)
+        form.add_text("tagline", _("Subtitle on letters"), span=12)
         purpose = QPlainTextEdit()
         purpose.setFixedHeight(64)
         form.add("purpose", _("Purpose, as in the statutes"), purpose, 12)
-        form.add(
-            "rna", _("RNA number"), QLineEdit(), 4, check=make_field_validator(check_rna), help=_("W and nine digits")
+        form.add_text(
+            "rna", _("RNA number"), span=4, check=make_field_validator(check_rna), help=_("W and nine digits")
         )
-        form.add(
-            "siret", _("SIRET"), QLineEdit(), 4, check=make_field_validator(check_siret, locale_formatting.format_siret)
+        form.add_text(
+            "siret", _("SIRET"), span=4, check=make_field_validator(check_siret, locale_formatting.format_siret)
         )
-        form.add(
-            "ridet", _("RIDET"), QLineEdit(), 4, check=make_field_validator(check_ridet, locale_formatting.format_ridet)
+        form.add_text(
+            "ridet", _("RIDET"), span=4, check=make_field_validator(check_ridet, locale_formatting.format_ridet)
         )
 
     def _add_address_fields(self, form: FormWidget) -> None:
         form.add_section(_("Address of the association"))
         form.add("territory", _("Territory"), self.territory, 6)
         form.add("time_zone", _("Time zone"), ComboField([(zone, zone.replace("_", " ")) for zone in ZONES]), 6)
-        form.add("street", _("Street"), QLineEdit(), 6)
-        form.add("locality", _("Hamlet or post box"), QLineEdit(), 6)
-        form.add("postcode", _("Postcode"), QLineEdit(), 3, check=self._check_postcode)
-        form.add("city", _("Town"), QLineEdit(), 9)
+        form.add_text("street", _("Street"), span=6)
+        form.add_text("locality", _("Hamlet or post box"), span=6)
+        form.add_text("postcode", _("Postcode"), span=3, check=self._check_postcode)
+        form.add_text("city", _("Town"), span=9)
         tags = TagsEdit(suggestions=list_departements(), name=_("Départements"))
         form.add(
             "departements",
@@ -127,9 +127,9 @@ class IdentitySection(FormSection):
 
     def _add_contact_fields(self, form: FormWidget) -> None:
         form.add_section(_("Contact"))
-        form.add("email", _("E-mail"), QLineEdit(), 6, check=make_field_validator(check_email))
-        form.add("phone", _("Phone"), QLineEdit(), 6, check=self._check_phone)
-        form.add("website", _("Site"), QLineEdit(), 12)
+        form.add_text("email", _("E-mail"), span=6, check=make_field_validator(check_email))
+        form.add_text("phone", _("Phone"), span=6, check=self._check_phone)
+        form.add_text("website", _("Site"), span=12)
 
     def _add_finance_fields(self, form: FormWidget) -> None:
         form.add_section(_("Bank"))

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QPainter, QPaintEvent, QPixmap
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
@@ -169,8 +169,8 @@ class SignatoryCard(RecordEditCard):
 
     def __init__(self, section: SignatoriesSection, record: SignatoryRow | None, position: int, draft: str) -> None:
         super().__init__(section, record, position, margins=(16, 12, 16, 12), spacing=10)
-        self.form.add("name", _("Name"), QLineEdit(), 5, required=True)
-        self.form.add("title", _("Position (for example President)"), QLineEdit(), 5, required=True)
+        self.form.add_text("name", _("Name"), span=5, required=True)
+        self.form.add_text("title", _("Position (for example President)"), span=5, required=True)
         holder = QWidget()
         remove = icon_button("trash", _("Remove this signatory"), on=self.remove)
         save = button(_("Save"), "primary" if record is None else "secondary", on=self.save, compact=True)

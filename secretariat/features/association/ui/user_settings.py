@@ -70,19 +70,19 @@ class UserCard(RecordEditCard):
     def __init__(self, section: UsersSection, record: UserAccountRow | None, position: int, draft: str) -> None:
         super().__init__(section, record, position, margins=(16, 12, 16, 12), spacing=10)
         roles = ComboField([(role, _(role.label)) for role in Role])
-        self.form.add("name", _("Name"), QLineEdit(), 7, required=True)
+        self.form.add_text("name", _("Name"), span=7, required=True)
         self.form.add("role", _("Role"), roles, 5)
         if section.app.store.is_server:
             password = QLineEdit()
             password.setEchoMode(QLineEdit.EchoMode.Password)
             hint = "" if record and record.login else _("Without it, this person cannot connect to the server.")
-            self.form.add("login", _("Login"), QLineEdit(), 7, help=hint)
+            self.form.add_text("login", _("Login"), span=7, help=hint)
             hint = _("Only for a new login, or to replace a forgotten password.")
             self.form.add("password", _("Password"), password, 5, help=hint)
         self.form.set_values(asdict(record) if record else {"role": Role.READ_ONLY})
         if record is None and not section.has_users:
             hint = _("You will be added too, with the role “Everything”.")
-            self.form.add("own_name", _("Your name"), QLineEdit(), 7, help=hint)
+            self.form.add_text("own_name", _("Your name"), span=7, help=hint)
             self.form.set_values({"own_name": section.app.store.actor})
         current = section.app.users.current
         self._is_present = record is not None and current is not None and record.id == current.id

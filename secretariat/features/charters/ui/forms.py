@@ -49,11 +49,11 @@ def open_charter_dialog(
     )
     day, is_open = DateEdit(DateTense.PAST, today=lambda: today), QCheckBox(_("Allow non-members"))
     text.setFixedHeight(_TEXT_HEIGHT)
-    form.add("title", _("Title"), QLineEdit(), 8, required=True)
+    form.add_text("title", _("Title"), span=8, required=True)
     form.add("kind", _("Kind"), EnumField(CharterKind, get_choice_labels(CharterKind)), 4)
     form.add("text", _("Text"), text, required=True)
     form.add("dated_on", _("Adopted on"), day, 4, required=True)
-    form.add("adopted_by", _("Adopted by"), QLineEdit(), 4)
+    form.add_text("adopted_by", _("Adopted by"), span=4)
     form.add("is_open", _("Who may sign"), is_open, 4)
     if charter is not None:
         form.add("is_correction", _("Spelling or layout only"), correction_box)
@@ -104,12 +104,12 @@ def open_charter_dialog(
 
 def _add_signing_fields(form: FormWidget, context: UiContext) -> None:
     form.add("signed_on", _("Signed on"), DateEdit(DateTense.PAST, today=context.today), 6, required=True)
-    form.add("is_public", _("Publication allowed"), QCheckBox(_("Yes")), 6)
+    form.add_checkbox("is_public", _("Publication allowed"), text=_("Yes"), span=6)
     form.add("means", _("Signing method"), EnumField(SigningMethod, get_choice_labels(SigningMethod)))
 
 
 def _add_consent(form: FormWidget) -> None:
-    form.add("has_consented", _("Consent to record this opinion"), QCheckBox(_("The person gave express consent")))
+    form.add_checkbox("has_consented", _("Consent to record this opinion"), text=_("The person gave express consent"))
 
 
 def build_signature_form(
@@ -131,16 +131,16 @@ def build_signature_form(
     form, is_outsider = FormWidget(), signatory is None or signatory.id < 0
     is_person, person = signatory is not None and signatory.is_person, QCheckBox(_("An individual, in their own name"))
     if signatory is None or (existing is not None and existing.party_id is None):
-        form.add("name", _("Organisation or person"), QLineEdit(), required=True)
+        form.add_text("name", _("Organisation or person"), required=True)
         form.add("is_person", _("Type of signatory"), person)
     _add_signing_fields(form, context)
     if not is_person or "name" in form.fields:
-        form.add("signer", _("Signed by"), QLineEdit())
-    form.add("capacity", _("In the capacity of"), QLineEdit())
+        form.add_text("signer", _("Signed by"))
+    form.add_text("capacity", _("In the capacity of"))
     if "signer" in form.fields:
-        form.add("is_signer_public", _("Name of the signer"), QCheckBox(_("May also be published")))
+        form.add_checkbox("is_signer_public", _("Name of the signer"), text=_("May also be published"))
     if is_outsider:
-        form.add("email", _("E-mail"), QLineEdit(), help=_("Used to request a signature for each new version."))
+        form.add_text("email", _("E-mail"), help=_("Used to request a signature for each new version."))
     if charter.kind is CharterKind.MANIFESTO and (is_person or "name" in form.fields):
         _add_consent(form)
     if len(charter.editions) > 1:
@@ -245,18 +245,17 @@ def build_approach_form(
     context: UiContext, charter: CharterRow, lobbying: LobbyingSummary, remove: Callable[[int], object]
 ) -> SideForm:
     """Build the form that records an approach to an official, above the list of earlier ones."""
-    form, author_edit = FormWidget(), QLineEdit(lobbying.rows[0].made_by if lobbying.rows else "")
+    form, author_edit = FormWidget(context), QLineEdit(lobbying.rows[0].made_by if lobbying.rows else "")
     author_edit.setCompleter(
         make_completer(sorted({approach.made_by for approach in lobbying.rows}), author_edit, _("Made by"))
     )
-    form.add(
+    form.add_text(
         "official",
         _("Official contacted"),
-        QLineEdit(),
         required=True,
         help=_("Minister, member of parliament, regional president…"),
     )
-    form.add("made_on", _("Day"), DateEdit(DateTense.PAST, context.today(), today=context.today), 6, required=True)
+    form.add_date("made_on", _("Day"), context.today(), tense=DateTense.PAST, span=6, required=True)
     form.add("made_by", _("Made by"), author_edit, 6, required=True)
     side_form = SideForm(
         _("Lobbying contacts"),

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import N_, _, pgettext
@@ -53,7 +53,7 @@ class MandateEditor(RecordEditor):
         form.add("body_id", _("Body"), self.body)
         form.add("person", _("Person"), self.person, required=True, check=self.person.check)
         form.add("function", pgettext("mandate", "Function"), self.function, 6)
-        form.add("title", _("Printed title"), QLineEdit(), 6, help=_("For example “Co-president”"))
+        form.add_text("title", _("Printed title"), span=6, help=_("For example “Co-president”"))
         signatures = ComboField(
             [(None, _("No signing authority")), *((power, _(SIGNATURE_LABELS[power])) for power in SignaturePower)]
         )
@@ -68,7 +68,7 @@ class MandateEditor(RecordEditor):
         planned_end = DateEdit(DateTense.COMING, today=lambda: self._today)
         form.add("planned_end_on", _("Planned end"), planned_end, 6, help=_("Default: the usual term"))
         form.add("ended_on", _("Ended on"), DateEdit(DateTense.EITHER, today=lambda: self._today), 6)
-        form.add("end_reason", _("Reason for ending"), QLineEdit(), 6, help=_("Resignation, relocation…"))
+        form.add_text("end_reason", _("Reason for ending"), span=6, help=_("Resignation, relocation…"))
         self.replaces = ComboField([(None, "—")])
         self._governing_fields = (
             signature,
@@ -194,7 +194,7 @@ class CommitteeEditor(RecordEditor):
         self._committee: CommitteeRow | None = None
         self._default_kind = kinds[0]
         form = FormWidget()
-        form.add("name", _("Name"), QLineEdit(), required=True)
+        form.add_text("name", _("Name"), required=True)
         form.add("kind", pgettext("body", "Kind"), ComboField([(kind, _(kind.label)) for kind in kinds]))
         seats = CountEdit(N_("Type a number of seats, or leave the field empty."), max_digits=4)
         form.add("seats", _("Seats"), seats, 6, help=_("Leave empty for no limit"))

@@ -53,7 +53,6 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     wrap_layout,
 )
-from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.layout_containers import (
     CardPanel,
     EmptyState,
@@ -350,8 +349,8 @@ class CommitteesPage(MandatesPage):
         self, title: str, name: str, draft_name: str, proposed: date | None, record: Callable[[date], object]
     ) -> None:
         """Ask for the day of something already done, then ``record`` it in the background."""
-        form = FormWidget()
-        form.add("on", name, DateEdit(DateTense.PAST, today=self.context.today), 6, required=True)
+        form = FormWidget(self.context)
+        form.add_date("on", name, proposed, tense=DateTense.PAST, span=6, required=True)
         dialog = FormDialog(
             self,
             form,
@@ -362,7 +361,7 @@ class CommitteesPage(MandatesPage):
             size=QSize(480, 240),
             draft_name=draft_name,
         )
-        dialog.begin({"on": proposed})
+        dialog.begin()
 
     @needs(Permission.SECRETARIAT)
     def _declare(self, change: DeclarationRow) -> None:

@@ -16,10 +16,10 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.file_chooser import ask_folder
-from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.save_file import notify_file_saved
 from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 class HandoverDialog(ModalDialog):
@@ -42,7 +42,7 @@ class HandoverDialog(ModalDialog):
                 "Your successor gets a copy of the file and a one-page note: how to open it, the officers, the amounts"
                 " owed and what remains to be done."
             )
-        self.form = RecordForm(context, "handover", None)
+        self.form = FormWidget(context, "handover", None)
         self._successor: Callable[[], str] = lambda: ""
         advice = []
         if app.users.users and not app.store.role.allows(Permission.ADMINISTRATION):

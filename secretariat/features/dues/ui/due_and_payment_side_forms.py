@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QCheckBox, QLineEdit
+from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import N_, _, pgettext
@@ -51,9 +51,9 @@ def build_adjust_due_form(due: DueRow, currency_code: str, drafts: FormDrafts) -
     """Build the form that changes the amount of a due, for a reduction or waiver."""
     form = FormWidget()
     form.add("amount", _("New amount"), MoneyEdit(due.called, currency=get_currency(currency_code)), required=True)
-    form.add("reason", pgettext("dues", "Reason"), QLineEdit(due.reason), required=True)
+    form.add_text("reason", pgettext("dues", "Reason"), due.reason, required=True)
     if due.paid:
-        form.add("keep_credit", _("Overpayment"), QCheckBox(_("Keep it as credit, to be used or refunded")))
+        form.add_checkbox("keep_credit", _("Overpayment"), text=_("Keep it as credit, to be used or refunded"))
     sentence = _(
         "{name}, {reference}: {called} requested, {paid} received.",
         name=due.name,
@@ -79,7 +79,7 @@ def build_adjust_due_form(due: DueRow, currency_code: str, drafts: FormDrafts) -
 def build_cancel_due_form(dues: Sequence[DueRow], drafts: FormDrafts) -> SideForm:
     """Build the form that cancels dues called by mistake, all for the same reason."""
     form, first = FormWidget(), dues[0]
-    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True)
+    form.add_text("reason", pgettext("dues", "Reason"), required=True)
     title = _("Cancel the due")
     sentence = _(
         "{name} will no longer be asked to pay {reference}.",
@@ -136,7 +136,7 @@ def build_follow_up_form(due: DueRow, today: date, drafts: FormDrafts) -> SideFo
 def build_debtor_note_form(debt: DebtRow, today: date, drafts: FormDrafts) -> SideForm:
     """Build the form that records a conversation with a debtor and any promised date."""
     form = FormWidget()
-    form.add("text", _("Summary of the exchange"), QLineEdit(), required=True)
+    form.add_text("text", _("Summary of the exchange"), required=True)
     form.add(
         "promised_on",
         _("Promised for"),
@@ -329,13 +329,7 @@ def build_cancel_payment_form(
 ) -> SideForm:
     """Build the form that cancels a payment, such as a bounced cheque or a duplicate."""
     form = FormWidget()
-    form.add(
-        "reason",
-        pgettext("dues", "Reason"),
-        QLineEdit(),
-        required=True,
-        help=_("For example: insufficient funds."),
-    )
+    form.add_text("reason", pgettext("dues", "Reason"), required=True, help=_("For example: insufficient funds."))
     reversal, day = _ReversalSelector(), DateEdit(DateTense.PAST, today, today=lambda: today)
     form.add(
         "ending",

@@ -6,7 +6,7 @@ from itertools import pairwise
 
 from PySide6.QtCore import QSize, Signal
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
@@ -301,7 +301,7 @@ class NewRateDialog(ModalDialog):
         super().__init__(parent, _("Add a rate"), size=QSize(520, 300))
         self._context, self._scale_id = context, scale_id
         self.form, self.strip = FormWidget(), ResultStrip("bad")
-        self.form.add("name", _("Name of the rate"), QLineEdit(), missing=_("Give this rate a name."))
+        self.form.add_text("name", _("Name of the rate"), missing=_("Give this rate a name."))
         amount = MoneyEdit(currency=get_currency(currency))
         self.form.add("amount", _("Amount"), amount, 6, missing=_("Enter the amount, or 0 if this rate is free."))
         if context.member_kind.has_persons:

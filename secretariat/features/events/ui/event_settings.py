@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtWidgets import QCheckBox, QLineEdit
+from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
@@ -64,7 +64,7 @@ class EventKindCard(RecordEditCard):
     def __init__(self, section: EventsSection, record: EventKindRow | None, position: int, draft: str) -> None:
         super().__init__(section, record, position, margins=(8, 8, 8, 10), spacing=6)
         is_custom = record is None or record.kind_id is not None
-        self.form.add("name", _("Name"), QLineEdit(record.name if record else ""), 8, required=True)
+        self.form.add_text("name", _("Name"), record.name if record else "", span=8, required=True)
         family = ComboField([(key, text) for key, text in event_text.list_legend_items() if key != event_text.ASSEMBLY])
         family.set_value(record.family if record else EventGroup.GATHERING)
         family.setEnabled(is_custom)

@@ -34,7 +34,6 @@ from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, label, row
-from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.record_editor import FormErrorSummary
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -362,10 +361,10 @@ def open_half_day_form(
 ) -> None:
     """Open the form of a half-day; a new one defaults to the first free morning or afternoon."""
     event = detail.event
-    form = FormWidget()
-    form.add("starts_on", _("Date"), DateEdit(DateTense.EITHER, today=page.context.today), 6, required=True)
-    form.add("starts", _("Start"), TimeEdit(), 3, required=True)
-    form.add("ends", _("End"), TimeEdit(), 3, required=True)
+    form = FormWidget(page.context)
+    form.add_date("starts_on", _("Date"), tense=DateTense.EITHER, span=6, required=True)
+    form.add_time("starts", _("Start"), span=3, required=True)
+    form.add_time("ends", _("End"), span=3, required=True)
 
     def build_command(values: dict[str, Any]) -> SaveHalfDay:
         return SaveHalfDay(event_id=event.id, replaces=hours, **values)

@@ -56,9 +56,9 @@ class _RegistrationForm:
         )
         self.values = {key: getattr(row, key) for key in EditRegistration.__dataclass_fields__ if hasattr(row, key)}
         form = self.form = FormWidget()
-        form.add("name", _("Name"), QLineEdit(), 6, required=True)
+        form.add_text("name", _("Name"), span=6, required=True)
         if has_organisations:
-            form.add("organisation_name", _("Organisation"), QLineEdit(), 6)
+            form.add_text("organisation_name", _("Organisation"), span=6)
         else:
             del self.values["organisation_name"]
         if row.person_id is not None:
@@ -68,8 +68,8 @@ class _RegistrationForm:
                 (RenameReason.REPLACED, _("Somebody else comes in their place")),
             )
             form.add("renaming", _("Why does the name change?"), ComboField(reasons)).hide()
-        form.add("email", _("E-mail"), QLineEdit(), 6)
-        form.add("note", _("Notes"), QLineEdit(), 6)
+        form.add_text("email", _("E-mail"), span=6)
+        form.add_text("note", _("Notes"), span=6)
         self._add_options(detail)
         tariffs = {tariff.name: _format_with_price(tariff, detail) for tariff in self._prices.tariffs}
         if tariffs := ({row.tariff: row.tariff} if row.tariff else {}) | tariffs:
@@ -174,11 +174,20 @@ def open_registration_form(page: Page, detail: EventDetail, row: RegistrationRow
 def open_ticket_refund_form(page: Page, detail: EventDetail, row: RegistrationRow) -> None:
     """Open the form that records the refund of a place, prefilled with what was overpaid."""
     context, form = page.context, FormWidget()
-    form.add("amount", _("Amount"), MoneyEdit(currency=get_currency(detail.currency)), 4, required=True)
+    form.add(
+        "amount",
+        _("Amount"),
+        MoneyEdit(currency=get_currency(detail.currency)),
+        4,
+        value=max(ZERO, -row.left) or None,
+        required=True,
+    )
     means = [(None, _("To choose")), *((method, _(PAYMENT_METHOD_LABELS[method])) for method in _PAYMENT_METHODS)]
     method = ComboField(means)
     form.add("method", _("Means of payment"), method, 4, missing=_("Choose the payment method."))
-    form.add("paid_on", _("Date"), DateEdit(DateTense.PAST, today=context.today), 4, required=True)
+    form.add(
+        "paid_on", _("Date"), DateEdit(DateTense.PAST, today=context.today), 4, value=context.today(), required=True
+    )
     price, paid = (locale_formatting.format_money(amount, detail.currency) for amount in (row.price, row.paid))
     balance_text = _("price {price}, paid {paid}", price=price, paid=paid)
     FormDialog(
@@ -191,7 +200,7 @@ def open_ticket_refund_form(page: Page, detail: EventDetail, row: RegistrationRo
         send=context.opened.tickets.refund,
         size=QSize(640, 300),
         draft_name=f"place-refund:{row.id}",
-    ).begin({"amount": max(ZERO, -row.left) or None, "paid_on": context.today()})
+    ).begin()
 
 
 def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: bool) -> None:
@@ -212,7 +221,7 @@ def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: 
             f"is_tariff_{line_key}": ticket_type.is_tariff,
             f"price_{line_key}": ticket_type.price or None,
         }
-    form.add("late", _("For all events"), QCheckBox(_("Members who are late with their dues pay the guest price")))
+    form.add_checkbox("late", _("For all events"), text=_("Members who are late with their dues pay the guest price"))
 
     def build_command(typed: dict[str, Any]) -> SetTicketTypes:
         ticket_types = (

@@ -7,7 +7,7 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
+from PySide6.QtWidgets import QPlainTextEdit
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
@@ -54,17 +54,17 @@ def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> S
     """Build the form in which the association states that it may issue tax receipts, and completes its identity."""
     form, quality = FormWidget(), ComboField([(None, ""), *((kind, _(kind.label)) for kind in BeneficiaryQuality)])
     form.add("quality", _("Type of organisation"), quality, required=True)
-    form.add("decree", _("Decree"), QLineEdit(), help=_("Its date, and that of its publication."))
+    form.add_text("decree", _("Decree"), help=_("Its date, and that of its publication."))
     form.add("purpose", _("Purpose, as in the statutes"), purpose := QPlainTextEdit(), required=True)
     purpose.setFixedHeight(64)
     if "city" in entitlement.missing:
-        form.add("street", _("Address of the association"), QLineEdit(), required=True)
-        form.add("postcode", _("Postcode"), QLineEdit(), 4, required=True)
-        form.add("city", _("City"), QLineEdit(), 8, required=True)
+        form.add_text("street", _("Address of the association"), required=True)
+        form.add_text("postcode", _("Postcode"), span=4, required=True)
+        form.add_text("city", _("City"), span=8, required=True)
     if "rna" in entitlement.missing:
-        form.add("rna", _("RNA number"), QLineEdit(), required=True, help=_("W and nine digits"))
-    form.add("signatory_name", _("Signed by"), QLineEdit(), 6, required=True)
-    form.add("signatory_title", _("Function"), QLineEdit(), 6, required=True)
+        form.add_text("rna", _("RNA number"), required=True, help=_("W and nine digits"))
+    form.add_text("signatory_name", _("Signed by"), span=6, required=True)
+    form.add_text("signatory_title", _("Function"), span=6, required=True)
     current = _("Replace the image…") if entitlement.has_signature else ""
     signature = FileButton(context, _("Image of the signature"), current, [(_("Images"), "*.png *.jpg *.jpeg")])
     form.add(
@@ -73,7 +73,7 @@ def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> S
         signature,
         help=_("Without it, receipts are printed and signed by hand."),
     )
-    form.add("is_confirmed", _("Confirmation"), QCheckBox(_("We may issue tax receipts")))
+    form.add_checkbox("is_confirmed", _("Confirmation"), text=_("We may issue tax receipts"))
     form.set_values(
         {key: value for key, value in asdict(entitlement).items() if key in form.fields} | entitlement.missing
     )
@@ -115,15 +115,15 @@ def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, i
     form.add("scope", _("Receipt for"), ComboField(scopes))
     form.add("kind", _("Donor"), kind)
     name_help = _("This member is a minor. Enter the adult who paid.") if donor.details.is_minor else ""
-    form.add("name", _("Full name"), QLineEdit(), required=True, help=name_help)
-    form.add("legal_form", _("Legal form"), QLineEdit(), 6)
-    form.add("siren", _("SIREN"), QLineEdit(), 6)
-    form.add("street", _("Address"), QLineEdit(), required=True)
-    form.add("postcode", _("Postcode"), QLineEdit(), 4)
-    form.add("city", _("City"), QLineEdit(), 8, required=True)
-    form.add("country", _("Country"), QLineEdit(), help=_("Leave empty for France."))
+    form.add_text("name", _("Full name"), required=True, help=name_help)
+    form.add_text("legal_form", _("Legal form"), span=6)
+    form.add_text("siren", _("SIREN"), span=6)
+    form.add_text("street", _("Address"), required=True)
+    form.add_text("postcode", _("Postcode"), span=4)
+    form.add_text("city", _("City"), span=8, required=True)
+    form.add_text("country", _("Country"), help=_("Leave empty for France."))
     if donor.party_id is None:
-        form.add("email", _("E-mail"), QLineEdit(), help=_("Optional. Used to send the receipt."))
+        form.add_text("email", _("E-mail"), help=_("Optional. Used to send the receipt."))
     if any(one.lacks_method for one in of_year):
         form.add("method", pgettext("gift", "Paid by"), ComboField([(None, ""), *_list_methods()]))
     details = {key: value for key, value in asdict(donor.details).items() if key in form.fields}
@@ -198,7 +198,7 @@ def build_yearly_receipts_form(context: UiContext, book: GiftBook) -> SideForm:
 
 def build_receipt_cancellation_form(context: UiContext, receipt: TaxReceiptRow) -> SideForm:
     form = FormWidget()
-    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True)
+    form.add_text("reason", pgettext("dues", "Reason"), required=True)
     return SideForm(
         _("Cancel the tax receipt {number}", number=receipt.number),
         _("Tell {name} not to use this receipt. You can then issue another one.", name=receipt.donor.name),

@@ -195,13 +195,13 @@ def open_grant_step_form(page: Page, row: GrantRow, kind: GrantStepKind, *, is_s
             6,
             help=_("{amount} requested", amount=format_grant_amount(row.asked, row.currency)),
         )
-        form.add("refusal", _("Reason, if refused"), QLineEdit())
+        form.add_text("refusal", _("Reason, if refused"))
         form.add("due_on", _("Answer expected on"), _build_date_field(row, DateTense.COMING), 6)
         values |= {"granted": row.granted, "refusal": row.refusal}
     elif kind is GrantStepKind.CONVENTION:
         make, send = RecordGrantAgreement, service.record_agreement
         form.add("done_on", _("Agreement signed on"), _build_date_field(row, DateTense.PAST), 4)
-        form.add("reference", _("Agreement number"), QLineEdit(), 4)
+        form.add_text("reference", _("Agreement number"), span=4)
         form.add("due_on", _("To sign by"), _build_date_field(row, DateTense.COMING), 4)
         form.add("cap_percent", _("Limit, as % of cost"), CountEdit(PERCENT_ERROR), 4)
         form.add("volunteering", _("Volunteer time accepted"), MoneyEdit(currency=row.currency), 4)

@@ -383,15 +383,15 @@ class MailAccountDialog(ModalDialog):
 
     def _build_form(self, *, has_password: bool) -> FormWidget:
         form, missing = FormWidget(), _("This field is required to send e-mails.")
-        form.add("address", _("E-mail address"), QLineEdit(), missing=missing, check=self._check_address)
+        form.add_text("address", _("E-mail address"), missing=missing, check=self._check_address)
         methods = [
             (_BY_PASSWORD, _("The password of this mailbox")),
             (_BY_MICROSOFT, _("Microsoft sign-in")),
             *((key, _("{name}, which sends for you", name=relay.name)) for key, relay in RELAYS.items()),
         ]
         form.add("method", _("Send with"), ComboField(methods))
-        form.add("client_id", _("Application (client) ID"), QLineEdit(), check=make_field_validator(parse_client_id))
-        form.add("login", _("Brevo login"), QLineEdit())
+        form.add_text("client_id", _("Application (client) ID"), check=make_field_validator(parse_client_id))
+        form.add_text("login", _("Brevo login"))
         self._is_password_known = has_password
         self.password = QLineEdit()
         self.password.setEchoMode(QLineEdit.EchoMode.Password)
@@ -405,15 +405,9 @@ class MailAccountDialog(ModalDialog):
         )
         self.reveal = button(_("Show"), "link", compact=True)
         field.add_link(self.reveal)
-        form.add("name", _("Sender name"), QLineEdit(), missing=missing)
-        form.add(
-            "reply_to",
-            _("Address for replies"),
-            QLineEdit(),
-            check=make_field_validator(check_email),
-            help=_("Optional"),
-        )
-        form.add("server", _("Outgoing server"), QLineEdit(), 8)
+        form.add_text("name", _("Sender name"), missing=missing)
+        form.add_text("reply_to", _("Address for replies"), check=make_field_validator(check_email), help=_("Optional"))
+        form.add_text("server", _("Outgoing server"), span=8)
         port = CountEdit(max_digits=5)
         port.setPlaceholderText(str(DEFAULT_PORT))
         form.add("port", _("Port"), port, 4)
@@ -423,7 +417,7 @@ class MailAccountDialog(ModalDialog):
             ComboField([(encryption, _(encryption.label)) for encryption in Encryption]),
             6,
         )
-        form.add("username", _("User name"), QLineEdit(), 6)
+        form.add_text("username", _("User name"), span=6)
         bounces_hint = _(
             "Secrétariat looks at the sender and subject of incoming messages. It opens only bounces and requests to "
             "unsubscribe. Nothing is deleted, moved or marked as read."
@@ -432,7 +426,7 @@ class MailAccountDialog(ModalDialog):
             column(self.read_bounces, label(bounces_hint, "small", wrap=True), spacing=2)
         )
         form.add_widget(self._bounces_option)
-        form.add("incoming", _("Incoming server"), QLineEdit(), help=_("Optional. Used to detect undelivered e-mails."))
+        form.add_text("incoming", _("Incoming server"), help=_("Optional. Used to detect undelivered e-mails."))
         form.finish()
         return form
 

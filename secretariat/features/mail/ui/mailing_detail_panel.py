@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QPoint, Qt, Signal
-from PySide6.QtWidgets import QApplication, QLineEdit, QSizePolicy, QWidget
+from PySide6.QtWidgets import QApplication, QSizePolicy, QWidget
 
 from secretariat.application import Application
 from secretariat.core import locale_formatting
@@ -150,12 +150,12 @@ class FailedDeliveryRow(QWidget):
         form = self.form = FormWidget()
         if self.message.channel is Channel.EMAIL:
             address = self.message.present_address or self.message.address
-            form.add("email", _("E-mail"), QLineEdit(address), required=True, check=make_field_validator(check_email))
+            form.add_text("email", _("E-mail"), address, required=True, check=make_field_validator(check_email))
         else:
-            form.add("building", _("Building, floor"), QLineEdit(detail.building))
-            form.add("street", _("Street"), QLineEdit(detail.street), required=True)
-            form.add("postcode", _("Postcode"), QLineEdit(detail.postcode), 4, required=True)
-            form.add("city", _("City"), QLineEdit(detail.city), 8, required=True)
+            form.add_text("building", _("Building, floor"), detail.building)
+            form.add_text("street", _("Street"), detail.street, required=True)
+            form.add_text("postcode", _("Postcode"), detail.postcode, span=4, required=True)
+            form.add_text("city", _("City"), detail.city, span=8, required=True)
         form.set_values({})  # treat the prefilled values as unmodified
         form.submitted.connect(lambda: self._save_address(form, detail))
         draft = DraftAutosavePill(self._context.drafts, f"address:{self.message.id}", form)

@@ -22,8 +22,8 @@ from secretariat.ui.actions import act
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListPage
 from secretariat.ui.kit.menus import MenuItem
-from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.kit.record_inspector import RecordSummary
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 class ResponsibleField(CommitteePersonField):
@@ -116,7 +116,7 @@ class DecisionsPage(ListPage[DecisionRow]):
                 next((person for person in people if person.person_id == row.person_id), row.responsible)
             )
             bodies.setdefault(row.body_id, row.body)
-        form = RecordForm(self.context, "decision", row)
+        form = FormWidget(self.context, "decision", row)
         text = form.add_paragraphs("text", _("Decision"), row.text if row else "", required=True)
         if row is None:
             self._add_meeting_field(form, meetings)
@@ -147,7 +147,7 @@ class DecisionsPage(ListPage[DecisionRow]):
         title = _("Edit the decision") if row else _("New decision")
         self.open_form(form, title, build_command, self.context.opened.decisions.save_decision)
 
-    def _add_meeting_field(self, form: RecordForm, meetings: Sequence[MeetingRow]) -> None:
+    def _add_meeting_field(self, form: FormWidget, meetings: Sequence[MeetingRow]) -> None:
         meetings = sorted(meetings, key=lambda meeting: meeting.sort_key, reverse=True)
         last_held = next((meeting for meeting in meetings if meeting.held_on <= self.context.today()), meetings[-1])
         proposed = next((meeting for meeting in meetings if meeting.id == self._meeting_id), last_held)

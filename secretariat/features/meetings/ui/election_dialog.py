@@ -248,7 +248,7 @@ class _ElectionForm:
 
     def _add_vote_fields(self, today: Callable[[], date]) -> None:
         form = self._form
-        form.add("is_unanimous", _("Vote on the whole list"), QCheckBox(_("Unanimously")), 4)
+        form.add_checkbox("is_unanimous", _("Vote on the whole list"), text=_("Unanimously"), span=4)
         for key, text in _COUNT_LABELS.items():
             form.add(key, _(text), CountEdit(minimum=0, max_digits=6), 2)
         for rank, college in enumerate(self._choices.colleges):
@@ -264,11 +264,11 @@ class _ElectionForm:
             form.add(key, text, QCheckBox(text), span).title.hide()
         common_count = len(form.fields)
         form.add("ends_on", _("The mandates end on"), DateEdit(DateTense.COMING, today=today), 4)
-        form.add("ends_at_next_assembly", _("End of the mandates"), QCheckBox(_("At the next assembly")), 4)
+        form.add_checkbox("ends_at_next_assembly", _("End of the mandates"), text=_("At the next assembly"), span=4)
         form.add("seats", _("Seats to fill"), CountEdit(max_digits=3), 4)
         methods = [(None, _("Not specified")), *((method, _(method.label)) for method in VoteProcedure)]
         form.add("method", _("Voting method"), ComboField(methods), 4)
-        form.add("has_second_round", _("Second round"), QCheckBox(_("Yes")), 4)
+        form.add_checkbox("has_second_round", _("Second round"), text=_("Yes"), span=4)
         for round_ in _ROUNDS:
             for key, name in _BALLOT_LABELS.items():
                 text = _("{label}, second round", label=_(name)) if round_ else _(name)

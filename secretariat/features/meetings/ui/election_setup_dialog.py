@@ -8,7 +8,7 @@ from typing import Any
 
 from PySide6.QtCore import QSize
 from PySide6.QtGui import QIntValidator
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
@@ -90,7 +90,7 @@ class ElectionSetupDialog(ModalDialog):
         kinds = [(election_kind, _(ELECTION_KIND_LABELS[election_kind])) for election_kind in ElectionKind]
         self.form.add("kind", _("Voting method"), method_field := ComboField(kinds), 5)
         self.form.add("rounds", _("Number of rounds"), ComboField([(count, str(count)) for count in (1, 2, 3)]), 2)
-        self.form.add("is_secret", _("Secret ballot"), QCheckBox(_("Yes")), 2)
+        self.form.add_checkbox("is_secret", _("Secret ballot"), text=_("Yes"), span=2)
         terms = [(12 * count, ngettext("{count} year", "{count} years", count)) for count in range(1, 7)]
         self.form.add("term_months", _("Term of office"), ComboField([(0, _("not set")), *terms]), 3)
         self.other_methods = button(_("Other voting methods…"), "link", compact=True, on=self._offer_other_methods)

@@ -50,7 +50,7 @@ class MeetingForm(FormWidget):
     """
 
     def __init__(self, parent: QWidget | None = None, *, is_short: bool = False) -> None:
-        super().__init__(parent)
+        super().__init__(parent=parent)
         self.is_short = is_short
         self._folded: set[str] = set()
         self._last_venues: Mapping[int, Mapping[str, Any]] = {}
@@ -65,23 +65,23 @@ class MeetingForm(FormWidget):
         self.typical_agenda_checkbox = QCheckBox(_("Prefill the agenda (usual and carried-over items)"))
         self.add("kind", pgettext("meeting", "Type"), self.kind, 6)
         self.add("body_id", _("Body"), self.body, 6)
-        self.add("title", _("Title"), QLineEdit(), help=_("Optional"))
+        self.add_text("title", _("Title"), help=_("Optional"))
         held_on = DateEdit(DateTense.MEETING, today=self._today)
         self.add("held_on", _("Day"), held_on, 4, required=True, check=self._check_date)
-        self.add("starts", _("Start time"), TimeEdit(), 3)
-        self.add("ends", _("End time"), TimeEdit(), 3)
+        self.add_time("starts", _("Start time"), span=3)
+        self.add_time("ends", _("End time"), span=3)
         rank = self.add("rank", _("Convocation"), ComboField([(1, _("First")), (2, _("Second"))]), 2)
         if not is_short:
             self.add_section(_("Where"))
-        self.add("room", _("Place") if is_short else _("Room"), QLineEdit(), 6)
-        self.add("street", _("Address"), QLineEdit(), 6)
-        self.add("postcode", _("Postcode"), QLineEdit(), 3)
-        self.add("city", _("Town"), QLineEdit(), 9)
-        self.add("video_link", _("Video link"), QLineEdit(), 9)
-        self.add("video_opens", _("Opens at"), TimeEdit(), 3)
+        self.add_text("room", _("Place") if is_short else _("Room"), span=6)
+        self.add_text("street", _("Address"), span=6)
+        self.add_text("postcode", _("Postcode"), span=3)
+        self.add_text("city", _("Town"), span=9)
+        self.add_text("video_link", _("Video link"), span=9)
+        self.add_time("video_opens", _("Opens at"), span=3)
         if not is_short:
             self.add_section(_("Convocation"))
-        self.add("convened_by", _("Convened by"), QLineEdit(), 12, help=_("For example “the president”"))
+        self.add_text("convened_by", _("Convened by"), span=12, help=_("For example “the president”"))
         self.assembly_fields = (
             rank,
             self.add("proxies_due_on", _("Deadline for proxies"), DateEdit(DateTense.COMING, today=self._today), 4),
@@ -266,13 +266,7 @@ class DocumentTitleEditor(RecordEditor):
         self._meeting_id = 0
         self._document: DocumentRow | None = None
         form = FormWidget()
-        form.add(
-            "title",
-            _("Title of the document"),
-            QLineEdit(),
-            required=True,
-            help=_("You can attach the file later."),
-        )
+        form.add_text("title", _("Title of the document"), required=True, help=_("You can attach the file later."))
         super().__init__(form, self._build_command, title=_("Document"), verb=_("Save"), drafts=drafts, parent=parent)
 
     def open_document(self, meeting_id: int, document: DocumentRow | None) -> None:
@@ -321,7 +315,7 @@ class SecondMeetingDialog(ModalDialog):
             required=True,
             check=lambda day: check_upcoming_date(day, detail.today),
         )
-        self.form.add("starts", _("Start time"), TimeEdit(), 6)
+        self.form.add_time("starts", _("Start time"), span=6)
         self.form.set_values({"held_on": call.proposed_on or call.earliest_on, "starts": detail.starts})
         self.enable_draft(context.drafts, f"second:{detail.id}", self.form)
         self.summary = label(f"{format_second_meeting_dates(call)} {format_carried_proxies(call)}".strip(), wrap=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from fractions import Fraction
 from typing import Any
 
-from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.features.association.rules import MAJORITY_BASE_LABELS, MajorityBase
@@ -32,8 +32,8 @@ class ResolutionEditor(RecordEditor):
         self._resolution: ResolutionRow | None = None
         self._meeting_id = 0
         form = FormWidget()
-        form.add("title", _("Title"), QLineEdit(), required=True)
-        form.add("text", _("Text of the resolution"), QPlainTextEdit())
+        form.add_text("title", _("Title"), required=True)
+        form.add_paragraphs("text", _("Text of the resolution"))
         form.add(
             "method",
             _("Voting procedure"),
@@ -47,8 +47,8 @@ class ResolutionEditor(RecordEditor):
             ComboField([(base, _(MAJORITY_BASE_LABELS[base])) for base in MajorityBase]),
             12,
         )
-        form.add("article", _("Article of the statutes"), QLineEdit(), 6)
-        form.add("explanation", _("Reason for this vote, which was not in the convocation"), QLineEdit())
+        form.add_text("article", _("Article of the statutes"), span=6)
+        form.add_text("explanation", _("Reason for this vote, which was not in the convocation"))
         super().__init__(form, self._build_command, title=_("Resolution"), verb=_("Save"), drafts=drafts, parent=parent)
         fraction = form.fields["fraction"].control
         assert isinstance(fraction, ComboField)

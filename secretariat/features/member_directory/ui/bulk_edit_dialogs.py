@@ -281,13 +281,8 @@ class AdmissionDialog(BulkCommandDialog):
         self.meeting = ComboField([(None, "—")])
         form, members = FormWidget(), page.app.members
         form.add("meeting", _("Meeting that approved the admission"), self.meeting)
-        form.add(
-            "admitted_by",
-            _("Admitted by"),
-            QLineEdit(),
-            8,
-            required=True,
-            help=_("For example: board meeting of 12 March"),
+        form.add_text(
+            "admitted_by", _("Admitted by"), span=8, required=True, help=_("For example: board meeting of 12 March")
         )
         day = DateEdit(DateTense.ORIGIN, today=lambda: page.setting.today)
         form.add("admitted_on", _("Admitted on"), day, 4, required=True)

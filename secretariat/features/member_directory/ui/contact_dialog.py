@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QSize, Signal
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense
@@ -76,20 +76,20 @@ def open_contact_dialog(
 
     form = FormWidget()
     form.add("civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
-    form.add("first_name", _("First name"), QLineEdit(), 4)
-    form.add("last_name", _("Family name"), QLineEdit(), 6, required=True)
-    form.add("function", _("Function"), QLineEdit(), 6)
+    form.add_text("first_name", _("First name"), span=4)
+    form.add_text("last_name", _("Family name"), span=6, required=True)
+    form.add_text("function", _("Function"), span=6)
     form.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
     form.add("phone", _("Phone"), build_phone_edit(), 6)
     form.add("mobile", _("Mobile"), build_phone_edit(), 6)
     form.add("roles", _("Roles"), ContactRolesEdit(), 12)
     form.add_section(_("Details required from officers"))
     form.add("born_on", _("Born on"), DateEdit(DateTense.ORIGIN, today=lambda: page.setting.today), 4)
-    form.add("profession", _("Profession"), QLineEdit(), 4)
-    form.add("nationality", _("Nationality"), QLineEdit(), 4)
-    form.add("street", _("Domicile"), QLineEdit(), 6)
-    form.add("postcode", _("Postcode"), QLineEdit(), 2)
-    form.add("city", _("City"), QLineEdit(), 4)
+    form.add_text("profession", _("Profession"), span=4)
+    form.add_text("nationality", _("Nationality"), span=4)
+    form.add_text("street", _("Domicile"), span=6)
+    form.add_text("postcode", _("Postcode"), span=2)
+    form.add_text("city", _("City"), span=4)
 
     def build_command(values: dict[str, Any]) -> AddContact | EditContact:
         if contact is not None:

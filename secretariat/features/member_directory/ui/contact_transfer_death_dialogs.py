@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
+from PySide6.QtWidgets import QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
@@ -307,7 +307,7 @@ def open_become_contact_dialog(
     form = FormWidget()
     _add_new_employer_fields(page, form, _("Organisation"))
     if not person.has_left:
-        form.add("resigns", _("Membership period"), QCheckBox(_("The personal membership ends on that day")))
+        form.add_checkbox("resigns", _("Membership period"), text=_("The personal membership ends on that day"))
     dialog = FormDialog(
         page,
         form,
@@ -358,7 +358,7 @@ def _add_new_employer_fields(
 
     field.value_changed.connect(show)
     form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: page.setting.today), 3, required=True)
-    form.add("function", _("Function"), QLineEdit(), 4)
+    form.add_text("function", _("Function"), span=4)
     form.add("email", _("New e-mail"), FormattedCodeEdit(check_email), 5)
 
 

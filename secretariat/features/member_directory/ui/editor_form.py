@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense
@@ -145,16 +145,16 @@ class MemberForm(FormWidget):
     def _add_prospect_section(self) -> None:
         """Add the few fields that can be filled in after a prospect's first phone call."""
         self.add_section(_("Requester"), rule=False)
-        self.add("name", _("Legal name"), QLineEdit(), 8, required=True)
+        self.add_text("name", _("Legal name"), span=8, required=True)
         self.add("phone", _("Phone"), self._build_phone_edit(), 4)
         self._add_contact_fields("rep_", _("Direct line"))
-        self.add("notes", _("Notes"), QPlainTextEdit(), 12)
+        self.add_paragraphs("notes", _("Notes"), span=12)
 
     def _add_organisation_section(self, names: Mapping[int, str]) -> None:
         data = self.data
         self.add_section(_("Identity"), rule=self._has_prospect_section)
         if not self._has_prospect_section:
-            self.add("name", _("Legal name"), QLineEdit(), 9, required=True)
+            self.add_text("name", _("Legal name"), span=9, required=True)
         self.add("legal_form", _("Legal form"), build_legal_form_field(), 3)
         if self._territory == "caledonie":
             self.add("ridet", "RIDET", FormattedCodeEdit(check_ridet, locale_formatting.format_ridet), 6)
@@ -173,8 +173,8 @@ class MemberForm(FormWidget):
     def _add_everyday_person_fields(self, members: Sequence[MemberRow]) -> None:
         setting = self.data.setting
         self.add("civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
-        self.add("first_name", _("First name"), QLineEdit(), 3)
-        self.add("last_name", _("Family name"), QLineEdit(), 4, required=True)
+        self.add_text("first_name", _("First name"), span=3)
+        self.add_text("last_name", _("Family name"), span=4, required=True)
         self.add("born_on", BY_KEY["born_on"].label, DateEdit(DateTense.ORIGIN, today=lambda: setting.today), 3)
         self.add("phone", _("Phone"), self._build_phone_edit(), 3)
         self.add("mobile", _("Mobile"), self._build_phone_edit(), 3)
@@ -204,7 +204,7 @@ class MemberForm(FormWidget):
         self._add_declared_fields(IDENTITY)
         self._add_channel_and_iban()
         if self._has_organisations:
-            self.add("website", _("Website"), QLineEdit(), 6)
+            self.add_text("website", _("Website"), span=6)
             self._add_college_field(6)
         self._add_membership_section()
         self._add_other_address_sections()
@@ -264,11 +264,10 @@ class MemberForm(FormWidget):
     def _add_membership_section(self) -> None:
         data = self.data
         self.add_section(_("Membership period"))
-        self.add(
+        self.add_text(
             "number",
             _("Number"),
-            QLineEdit(),
-            3,
+            span=3,
             required=not data.is_new,
             help=_("Default: {number}", number=data.next_number) if data.is_new else "",
         )
@@ -289,7 +288,7 @@ class MemberForm(FormWidget):
                 4,
             )
         self.add("joined_on", _("Member since"), DateEdit(DateTense.ENTRY, today=lambda: data.setting.today), 4)
-        self.add("admitted_by", _("Admitted by"), QLineEdit(), 8, help=_("For example: board meeting of 12 March"))
+        self.add_text("admitted_by", _("Admitted by"), span=8, help=_("For example: board meeting of 12 March"))
         self.add("admitted_on", _("Admitted on"), DateEdit(DateTense.ORIGIN, today=lambda: data.setting.today), 4)
         self._add_declared_fields(MEMBERSHIP)
         if data.kind is PartyKind.ORGANISATION:
@@ -338,7 +337,7 @@ class MemberForm(FormWidget):
     def _add_contact_details_section(self) -> None:
         self.add_section(_("Contact details"))
         self.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
-        self.add("website", _("Website"), QLineEdit(), 6)
+        self.add_text("website", _("Website"), span=6)
         if not self._has_prospect_section:
             self.add("phone", _("Phone"), self._build_phone_edit(), 4)
         self.add("mobile", _("Mobile"), self._build_phone_edit(), 4)
@@ -368,7 +367,7 @@ class MemberForm(FormWidget):
     def _add_notes_and_consents(self) -> None:
         if not self._has_prospect_section:
             self.add_section(_("Notes"))
-            self.add("notes", _("Notes"), QPlainTextEdit(), 12)
+            self.add_paragraphs("notes", _("Notes"), span=12)
         self.add_section(_("Consents"))
         if self.data.is_new:
             purposes = {Purpose.NEWSLETTER: _("Newsletter"), Purpose.PUBLICATION: _("Publication")}

@@ -175,13 +175,13 @@ def _build_unique_names(persons: Mapping[int, MemberRow]) -> dict[int, str]:
 def open_guardian_dialog(page: BaseMembersPage, guardian: MemberDetail) -> FormDialog:
     """Open the dialog that edits the name and contact details of a guardian who is no member."""
     form, territory = FormWidget(), page.setting.territory
-    form.add("first_name", _("First name"), QLineEdit(), 6)
-    form.add("last_name", _("Family name"), QLineEdit(), 6, required=True)
+    form.add_text("first_name", _("First name"), span=6)
+    form.add_text("last_name", _("Family name"), span=6, required=True)
     form.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
     form.add("mobile" if guardian.mobile else "phone", _("Phone"), build_phone_edit(territory), 6)
-    form.add("street", _("Address"), QLineEdit(), 6)
-    form.add("postcode", _("Postcode"), QLineEdit(), 2)
-    form.add("city", _("City"), QLineEdit(), 4)
+    form.add_text("street", _("Address"), span=6)
+    form.add_text("postcode", _("Postcode"), span=2)
+    form.add_text("city", _("City"), span=4)
     dialog = FormDialog(
         page,
         form,

@@ -55,7 +55,7 @@ class MembershipCardsDialog(LabelSheetDialog):
         """Add the options for the year, one card per contact and members with late dues."""
         form.add("year", _("Year"), ComboField([(None, "")]), 12).hide()
         if self.context.member_kind.has_organisations:
-            form.add("with_contacts", _("For whom"), QCheckBox(_("One card per contact")), 12)
+            form.add_checkbox("with_contacts", _("For whom"), text=_("One card per contact"), span=12)
         form.add("no_late", _("Late with their dues"), QCheckBox(), 12).hide()
 
     def on_option_changed(self, key: str) -> None:

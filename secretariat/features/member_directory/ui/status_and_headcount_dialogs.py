@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QCheckBox, QLineEdit
+from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, ngettext
@@ -39,16 +39,15 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
     if membership is not None and membership.scheduled_state is not None:
         possible.append((row.state, _("{state} (cancel the planned change)", state=_(STATE_LABELS[row.state]))))
     states = ComboField([(None, _("To choose")), *possible])
-    form.add("state", _("New status"), states, 6, required=True)
-    form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: today), 6, required=True)
-    form.add(
+    form.add("state", _("New status"), states, 6, value=None, required=True)
+    form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: today), 6, value=today, required=True)
+    form.add_text(
         "decided_by",
         _("Decided by"),
-        QLineEdit(),
-        12,
+        span=12,
         help=_("Required to strike off or exclude a member. For example: the board."),
     )
-    form.add("reason", _("Reason"), QLineEdit(), 12)
+    form.add_text("reason", _("Reason"), span=12)
     owed = QCheckBox(
         _("Cancel the {amount} still owed", amount=format_money(row.balance + row.held, page.setting.currency))
     )
@@ -70,7 +69,7 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
         then=then,
         draft_name=f"state:{row.id}",
     )
-    dialog.begin({"since": today, "state": None})
+    dialog.begin()
     update_dues_field()
     return dialog
 
@@ -79,7 +78,14 @@ def open_departure_dialog(page: BaseMembersPage, rows: Sequence[MemberRow]) -> F
     """Open the dialog that records the resignation of members in one step."""
     setting, ids = page.setting, tuple(row.id for row in rows)
     form = FormWidget()
-    form.add("since", _("Left on"), DateEdit(DateTense.EITHER, today=lambda: setting.today), 6, required=True)
+    form.add(
+        "since",
+        _("Left on"),
+        DateEdit(DateTense.EITHER, today=lambda: setting.today),
+        6,
+        value=setting.today,
+        required=True,
+    )
     if not setting.member_kind.has_organisations:
         form.add_widget(
             label(
@@ -98,7 +104,7 @@ def open_departure_dialog(page: BaseMembersPage, rows: Sequence[MemberRow]) -> F
         send=page.app.members.bulk_change,
         draft_name=f"departure:{hash(ids)}",
     )
-    dialog.begin({"since": setting.today})
+    dialog.begin()
     return dialog
 
 
@@ -111,12 +117,26 @@ def open_readmission_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCal
         get_category_title(setting.member_kind),
         ComboField([(category.id, category.name) for category in setting.categories]),
         6,
+        value=row.category_id,
         required=True,
     )
     if setting.member_kind.has_organisations:
-        form.add("college_id", _("College"), ComboField([(None, "—"), *((c.id, c.name) for c in setting.colleges)]), 6)
-    form.add("joined_on", _("Joined on"), DateEdit(DateTense.ENTRY, today=lambda: setting.today), 4, required=True)
-    form.add("admitted_by", _("Admitted by"), QLineEdit(), 8)
+        form.add(
+            "college_id",
+            _("College"),
+            ComboField([(None, "—"), *((c.id, c.name) for c in setting.colleges)]),
+            6,
+            value=row.college_id,
+        )
+    form.add(
+        "joined_on",
+        _("Joined on"),
+        DateEdit(DateTense.ENTRY, today=lambda: setting.today),
+        4,
+        value=setting.today,
+        required=True,
+    )
+    form.add_text("admitted_by", _("Admitted by"), span=8)
     form.add("admitted_on", _("Admitted on"), DateEdit(DateTense.ORIGIN, today=lambda: setting.today), 4)
     dialog = FormDialog(
         page,
@@ -130,7 +150,7 @@ def open_readmission_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCal
         then=then,
         draft_name=f"readmission:{row.id}",
     )
-    dialog.begin({"category_id": row.category_id, "college_id": row.college_id, "joined_on": setting.today})
+    dialog.begin()
     return dialog
 
 
@@ -139,7 +159,9 @@ def open_headcount_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallb
     app, today = page.app, page.setting.today
     form = FormWidget()
     form.add("count", _("Headcount"), build_headcount_edit(), 6, required=True)
-    form.add("counted_on", _("Headcount on"), DateEdit(DateTense.PAST, today=lambda: today), 6, required=True)
+    form.add(
+        "counted_on", _("Headcount on"), DateEdit(DateTense.PAST, today=lambda: today), 6, value=today, required=True
+    )
     subtitle = "" if row.headcount is None else _("Last known headcount: {count}", count=row.headcount)
     dialog = FormDialog(
         page,
@@ -153,5 +175,5 @@ def open_headcount_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallb
         then=then,
         draft_name=f"headcount:{row.id}",
     )
-    dialog.begin({"counted_on": today})
+    dialog.begin()
     return dialog

@@ -5,8 +5,6 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtWidgets import QLineEdit
-
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.features.members.commands import SaveCustomField
@@ -54,7 +52,7 @@ class CustomFieldCard(RecordEditCard):
 
     def __init__(self, section: CustomFieldsSection, record: CustomFieldRow | None, position: int, draft: str) -> None:
         super().__init__(section, record, position, margins=(8, 8, 8, 10), spacing=6)
-        self.form.add("name", _("Name"), QLineEdit(record.name if record else ""), 7, required=True)
+        self.form.add_text("name", _("Name"), record.name if record else "", span=7, required=True)
         self.kind = EnumField(ExtraKind, EXTRA_KIND_LABELS)
         self.kind.set_value(record.kind if record else ExtraKind.TEXT)
         self.form.add("kind", _("Field type"), self.kind, 5)

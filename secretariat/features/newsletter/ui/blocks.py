@@ -42,7 +42,6 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
@@ -462,11 +461,11 @@ class TenderForm(QWidget):
     def __init__(self, context: UiContext, tender: TenderRow, domains: Sequence[str]) -> None:
         super().__init__()
         self._context, self.tender = context, tender
-        self.form = form = FormWidget()
-        form.add("title", _("Title"), QLineEdit(), required=True)
+        self.form = form = FormWidget(context)
+        form.add_text("title", _("Title"), required=True)
         self._link = QLineEdit()
         form.add("link", _("Link to the notice"), self._link, 7)
-        form.add("answer_by", _("Answer before"), DateEdit(DateTense.COMING, today=context.today), 5)
+        form.add_date("answer_by", _("Answer before"), tense=DateTense.COMING, span=5)
         self._domains = TagsEdit(suggestions=domains)
         form.add(
             "domains",

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QSize, Qt
-from PySide6.QtWidgets import QCheckBox, QLineEdit
+from PySide6.QtWidgets import QLineEdit
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense
@@ -76,7 +76,7 @@ def open_data_request_dialog(
 ) -> FormDialog:
     """Open a dialog to add a GDPR request by ``person`` or one of ``people``, or to edit ``row``."""
     context = page.context
-    form = FormWidget()
+    form = FormWidget(context)
     privacy, requester_field = context.opened.privacy, RequesterField(people)
 
     def build_deadline_hint(day: Any) -> tuple[str, str] | None:
@@ -90,25 +90,23 @@ def open_data_request_dialog(
     )
     received = DateEdit(DateTense.PAST, today=context.today)
     form.add("received_on", _("Received on"), received, 5, required=True, check=build_deadline_hint)
-    form.add(
+    form.add_text(
         "email",
         _("Reply e-mail"),
-        QLineEdit(),
-        7 if row is None else 5,
+        span=7 if row is None else 5,
         check=make_field_validator(check_email),
         help=_("If different from the one on the record"),
     )
-    form.add(
+    form.add_text(
         "identity",
         _("Identity check"),
-        QLineEdit(),
-        12 if row is None else 7,
+        span=12 if row is None else 7,
         help=_("For example: usual e-mail address, identity card"),
     )
     if row is not None:
-        form.add("answered_on", _("Answered on"), DateEdit(DateTense.PAST, today=context.today), 5)
-        form.add("answer", _("Answer given"), QLineEdit(), 7)
-        form.add("is_extended", _("Extension"), QCheckBox(_("The person was told of a two-month extension")))
+        form.add_date("answered_on", _("Answered on"), tense=DateTense.PAST, span=5)
+        form.add_text("answer", _("Answer given"), span=7)
+        form.add_checkbox("is_extended", _("Extension"), text=_("The person was told of a two-month extension"))
         form.changed.connect(lambda key: key == "is_extended" and form.validate("received_on"))
 
     def build_command(values: dict[str, Any]) -> SaveDataRequest:

@@ -7,7 +7,7 @@ from datetime import date, time
 from decimal import Decimal
 from typing import Any
 
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
+from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
@@ -129,7 +129,7 @@ class ProjectForms:
                 autofilled.append((call.text(), closings[call.text()]))
 
         call.editingFinished.connect(fill_closing_date)
-        form.add("title", _("Title of the project"), QLineEdit(), 7, required=True)
+        form.add_text("title", _("Title of the project"), span=7, required=True)
         form.add("carrier_id", _("Project leader"), carrier, 5, required=True)
         form.add("call_title", _("Call for projects"), call, 7, help=_("Optional"))
         form.add("closes_on", _("Call closing date"), closing, 5, check=build_deadline_hint)
@@ -142,7 +142,7 @@ class ProjectForms:
         form.add("budget", _("Budget"), self._build_money_edit(), 4)
         form.add("asked", _("Aid requested"), self._build_money_edit(), 4)
         form.add("received_on", _("Received on"), self._build_date_edit(DateTense.PAST), 4)
-        form.add("summary", _("In a few lines"), QPlainTextEdit())
+        form.add_paragraphs("summary", _("In a few lines"))
         if is_copy or project is None or project.current_opinion is None:
             hint = _("Only if the label was already given.")
             form.add("granted_on", _("Labelled on"), self._build_date_edit(DateTense.PAST), 4, help=hint)
@@ -220,7 +220,7 @@ class ProjectForms:
                 check=lambda mark: ("error", _(_MARK_ERROR)) if mark > MAX_MARK else None,
             )
         form.add_widget(score_label)
-        form.add("comment", _("Rapporteur’s comment"), QPlainTextEdit())
+        form.add_paragraphs("comment", _("Rapporteur’s comment"))
 
         def update_score() -> None:
             marks = [form.value(key) for key in keys]
@@ -381,7 +381,7 @@ class ProjectForms:
         form.add("aid", _("Total aid obtained"), self._build_money_edit(), 4)
         form.add("aid_on", _("Notified on"), self._build_date_edit(DateTense.PAST), 4)
         form.add("jobs", _("Jobs created so far"), CountEdit(minimum=0, max_digits=5), 4)
-        form.add("text", _("Project leader’s comment"), QPlainTextEdit())
+        form.add_paragraphs("text", _("Project leader’s comment"))
         values = {
             "noted_on": existing.noted_on if existing else self._loaded.today,
             "text": existing.text if existing else "",
@@ -416,7 +416,7 @@ class ProjectForms:
         )
         form.add("stop", _("State"), ComboField([(reason, _(reason.label)) for reason in stops]), 8)
         form.add("on", _("Day"), self._build_date_edit(DateTense.PAST), 4, required=True)
-        form.add("reason", _("Reason"), QPlainTextEdit(), required=True)
+        form.add_paragraphs("reason", _("Reason"), required=True)
         self._page.open_editor(
             form,
             {"stop": stops[0 if project.admitted_on is None else -1], "on": self._loaded.today},
@@ -451,7 +451,7 @@ class ProjectForms:
         ):
             form.add(key, title, CountEdit(minimum=0), 4)
             values[key] = getattr(rules.delays, key)
-        form.add("members_only", _("Project leader"), QCheckBox(_("Only active members may lead a project")))
+        form.add_checkbox("members_only", _("Project leader"), text=_("Only active members may lead a project"))
 
         def build_command(typed: dict[str, Any]) -> SaveLabelRules:
             criteria = tuple((typed.pop(f"name_{rank}"), typed.pop(f"weight_{rank}")) for rank in ranks)

@@ -149,8 +149,8 @@ class RateEditor(RecordEditor):
 
     def __init__(self, context: UiContext) -> None:
         self.rates_label, self.amount = label("", "", wrap=True), MoneyEdit()
-        form = FormWidget()
-        form.add("since", _("Effective from"), DateEdit(DateTense.EITHER, today=context.today), 6, required=True)
+        form = FormWidget(context)
+        form.add_date("since", _("Effective from"), tense=DateTense.EITHER, span=6, required=True)
         form.add("amount", _("Value of one hour"), self.amount, 6)
         form.add_widget(
             label(
@@ -405,7 +405,7 @@ class HoursEditor(RecordEditor):
         form.add("minutes", _time_title(), DurationEdit(), 6, required=True, help=_("For example 2 h 30 or 45 min"))
         form.add("body_id", _("Body"), self.body_field)
         form.add("event_id", _("Event"), self.event_field)
-        form.add("task", _("Task"), QLineEdit(), help=_("Preparing the assembly, running a stand…"))
+        form.add_text("task", _("Task"), help=_("Preparing the assembly, running a stand…"))
         super().__init__(
             form, self._build_command, title=_("Record hours"), verb=_("Save"), drafts=drafts, parent=parent
         )

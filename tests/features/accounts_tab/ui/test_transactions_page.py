@@ -36,7 +36,7 @@ from secretariat.features.ledger.rules import (
 from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog, PaymentMeansPicker
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules import PartyKind
-from secretariat.ui.kit.record_form import RecordForm
+from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.backdating import on_day
 from tests.helpers.club_year import settle_debt
@@ -444,7 +444,7 @@ def test_an_income_is_split_for_an_event_with_a_new_category(book: BookDriver) -
     income.more.click()
     income.event_choice.set_value(event_id)
     income.new_category.click()
-    category_form = income.window().findChild(RecordForm)
+    category_form = income.window().findChild(FormDialog).form
     category_form.set_values({"name": "Buvette"})
     category_form.submitted.emit()
     settle(book.window)

@@ -52,7 +52,7 @@ def open_discount_dialog(
     )
     present = members[0].discount
     if len(members) > 1 or present is None:
-        dialog.begin({})
+        dialog.begin()
         return
     service = page.context.opened.members
 

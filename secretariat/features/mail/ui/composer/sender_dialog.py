@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Collection
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QLineEdit
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.association.commands import CompleteSender
@@ -31,16 +30,16 @@ def ask_missing_sender(
     form = FormWidget()
     values: dict[str, str] = {}
     if SenderDetail.ADDRESS in missing:
-        form.add("street", _("Address of the association"), QLineEdit())
-        form.add("postcode", _("Postcode"), QLineEdit(), 4)
-        form.add("city", _("Town"), QLineEdit(), 8, required=True)
+        form.add_text("street", _("Address of the association"))
+        form.add_text("postcode", _("Postcode"), span=4)
+        form.add_text("city", _("Town"), span=8, required=True)
         values |= {"street": association.street, "postcode": association.postcode, "city": association.city}
     if SenderDetail.EMAIL in missing:
-        form.add("email", _("E-mail of the association"), QLineEdit())
+        form.add_text("email", _("E-mail of the association"))
         values["email"] = senders.sender().address
     if SenderDetail.SIGNER in missing:
-        form.add("signatory", _("Signed by (first name and surname)"), QLineEdit(), 8, required=True)
-        form.add("title", pgettext("mandate", "Function"), QLineEdit(), 4, required=True)
+        form.add_text("signatory", _("Signed by (first name and surname)"), span=8, required=True)
+        form.add_text("title", pgettext("mandate", "Function"), span=4, required=True)
         values |= {"signatory": "", "title": ""}
     dialog = FormDialog(
         page,

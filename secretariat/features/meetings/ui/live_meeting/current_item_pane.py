@@ -7,7 +7,7 @@ from functools import cached_property
 from typing import Any
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QStackedWidget, QWidget
+from PySide6.QtWidgets import QStackedWidget, QWidget
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
@@ -52,10 +52,10 @@ class NewResolutionEditor(RecordEditor):
         self.default_rule_label = label("", "small", wrap=True)
         form = FormWidget()
         form.add_widget(self.late_warning)
-        form.add("title", _("Title"), QLineEdit(), required=True)
+        form.add_text("title", _("Title"), required=True)
         form.add("item", _("Agenda item"), ComboField())
-        form.add("text", _("Text of the resolution"), QPlainTextEdit())
-        form.add("explanation", _("Reason for this vote, which was not in the convocation"), QLineEdit())
+        form.add_paragraphs("text", _("Text of the resolution"))
+        form.add_text("explanation", _("Reason for this vote, which was not in the convocation"))
         form.add(
             "method",
             _("Voting procedure"),

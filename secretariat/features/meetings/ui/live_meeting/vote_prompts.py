@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QTimer, Signal
-from PySide6.QtWidgets import QLineEdit, QMenu, QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QLineEdit, QMenu, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, ngettext
@@ -203,7 +203,7 @@ def ask_reason_to_go_on(
 ) -> FactDialog:
     """Open the dialog that asks why the meeting goes on despite a ``caution``, and passes the reason to ``call``."""
     dialog = FactDialog(context, parent, verb, caution, height=280)
-    dialog.form.add("reason", _("Reason"), QLineEdit(), required=True, help=_("The reason will appear in the minutes."))
+    dialog.form.add_text("reason", _("Reason"), required=True, help=_("The reason will appear in the minutes."))
     dialog.submit_button.setText(verb)
     return dialog.open_with(
         f"sitting:reason:{meeting_id}", {"reason": ""}, dict, lambda values: call(values["reason"]), "reason"
@@ -215,12 +215,8 @@ def ask_amendment(
 ) -> FactDialog:
     """Open the dialog that amends a resolution before its vote. The minutes keep both texts."""
     dialog = FactDialog(context, parent, _("Text changed in the meeting"), resolution.title, height=380)
-    dialog.form.add(
-        "text",
-        _("Text put to the vote"),
-        QPlainTextEdit(),
-        required=True,
-        help=_("The original text will also appear in the minutes."),
+    dialog.form.add_paragraphs(
+        "text", _("Text put to the vote"), required=True, help=_("The original text will also appear in the minutes.")
     )
     author = QLineEdit()
     author.setCompleter(make_completer(sorted(known_names, key=build_name_sort_key), author, _("Proposals")))

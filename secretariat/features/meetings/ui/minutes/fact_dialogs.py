@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense, find_nearest_datetime
 from secretariat.core.errors import UserError, ValidationError
@@ -44,7 +44,7 @@ from secretariat.features.members.rules import Channel
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.autocomplete import make_completer
-from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 _MOVEMENT_OPTIONS = {
@@ -127,7 +127,7 @@ def open_movement_dialog(location: MinutesLocation, movement_id: int | None = No
     name_field.setCompleter(make_completer(list(people), name_field, _("Proposals")))
     dialog.form.add("who", _("Who"), name_field, required=True)
     dialog.form.add("step", _("What happened"), movement_field, 7)
-    dialog.form.add("at", _("Hour"), TimeEdit(), 5, required=True)
+    dialog.form.add_time("at", _("Hour"), span=5, required=True)
 
     def find_party_ids(typed: str) -> list[int]:
         words = [name_key(word) for word in typed.split()]
@@ -187,8 +187,8 @@ def open_pause_dialog(location: MinutesLocation, pause_id: int | None = None) ->
     existing = next((pause for pause in location.page.live_meeting.pauses if pause.id == pause_id), None)
     start, end = (existing.from_at, existing.to_at) if existing else (location.at, None)
     dialog = location.build_dialog(_("Suspension"), height=260)
-    dialog.form.add("from_at", _("Suspended at"), TimeEdit(), 6, required=True)
-    dialog.form.add("to_at", _("Resumed at"), TimeEdit(), 6, required=True)
+    dialog.form.add_time("from_at", _("Suspended at"), span=6, required=True)
+    dialog.form.add_time("to_at", _("Resumed at"), span=6, required=True)
     if existing is not None:
         location.watch(dialog, lambda page: [row for row in page.live_meeting.pauses if row.id == pause_id])
         dialog.add_secondary_action(_("Delete from the minutes"), partial(writing.remove_pause, existing.id))
@@ -213,7 +213,7 @@ def open_note_dialog(location: MinutesLocation, note_id: int) -> FactDialog:
         next(candidate for candidate in location.page.live_meeting.notes if candidate.id == note_id),
     )
     dialog = location.build_dialog(_("Note for the minutes"))
-    dialog.form.add("text", _("Text"), QPlainTextEdit(), required=True)
+    dialog.form.add_paragraphs("text", _("Text"), required=True)
     dialog.add_secondary_action(_("Remove the note"), partial(writing.delete_note, note_id))
 
     def build_command(values: dict[str, Any]) -> TakeNote:
@@ -234,17 +234,17 @@ def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactD
     form = dialog.form
     form.add("chaired_by", _("Chair of the meeting"), location.build_person_field(), 6)
     form.add("secretary", _("Secretary of the meeting"), location.build_person_field(), 6)
-    form.add("tellers", _("Tellers"), QLineEdit())
-    form.add("room", _("Room"), QLineEdit(), 6)
+    form.add_text("tellers", _("Tellers"))
+    form.add_text("room", _("Room"), span=6)
     if is_closed or (detail.opened_at is None and (is_held or not detail.meeting.issued_count)):
-        form.add("opened_at", _("Opened at"), TimeEdit(), 3, required=is_closed)
+        form.add_time("opened_at", _("Opened at"), span=3, required=is_closed)
     if is_closed or detail.opened_at is None:
-        form.add("closed_at", _("Closed at"), TimeEdit(), 3, required=is_closed)
+        form.add_time("closed_at", _("Closed at"), span=3, required=is_closed)
     if is_held:
-        form.add("street", _("Address"), QLineEdit(), 6)
-        form.add("postcode", _("Postcode"), QLineEdit(), 3)
-        form.add("city", _("Town"), QLineEdit(), 3)
-        form.add("title", _("Title"), QLineEdit())
+        form.add_text("street", _("Address"), span=6)
+        form.add_text("postcode", _("Postcode"), span=3)
+        form.add_text("city", _("Town"), span=3)
+        form.add_text("title", _("Title"))
 
     def build_command(values: dict[str, Any]) -> CorrectOpening:
         return CorrectOpening(
@@ -308,10 +308,10 @@ def open_observer_dialog(location: MinutesLocation) -> FactDialog:
         _("An observer is named in the minutes, does not vote and does not count towards the quorum."),
         340,
     )
-    dialog.form.add("name", _("Name"), QLineEdit(), required=True)
-    dialog.form.add("title", _("Function"), QLineEdit(), 6)
+    dialog.form.add_text("name", _("Name"), required=True)
+    dialog.form.add_text("title", _("Function"), span=6)
     if location.context.member_kind.has_organisations:
-        dialog.form.add("organisation", _("Organisation"), QLineEdit(), 6)
+        dialog.form.add_text("organisation", _("Organisation"), span=6)
 
     def build_command(values: dict[str, Any]) -> RecordPresence:
         return RecordPresence(meeting_id=location.meeting_id, presence=AttendanceStatus.PRESENT, **values)
@@ -382,7 +382,7 @@ def open_annex_title_dialog(location: MinutesLocation, annex: AnnexFact) -> Fact
     """Open a dialog to rename or remove an annex."""
     writing = location.context.opened.minutes
     dialog = location.build_dialog(_("Annex"), annex.file_name, 270)
-    dialog.form.add("title", _("Title"), QLineEdit(), required=True)
+    dialog.form.add_text("title", _("Title"), required=True)
     dialog.add_secondary_action(_("Remove the annex"), partial(writing.remove_annex, annex.id))
     rename: Callable[[str], None] = partial(writing.rename_annex, annex.id)
     return dialog.open_with(

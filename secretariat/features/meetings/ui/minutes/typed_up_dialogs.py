@@ -6,8 +6,6 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from PySide6.QtWidgets import QPlainTextEdit
-
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
@@ -24,7 +22,7 @@ from secretariat.features.meetings.ui.minutes.vote_dialogs import (
     add_removal_actions,
     open_vote_count_dialog,
 )
-from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 
@@ -89,7 +87,7 @@ def open_decision_dialog(location: MinutesLocation) -> FactDialog:
     dialog = location.build_dialog(
         _("Decision"), _("With a person in charge or a due date, a task is created too."), 410
     )
-    dialog.form.add("text", _("Decision"), QPlainTextEdit(), required=True)
+    dialog.form.add_paragraphs("text", _("Decision"), required=True)
     dialog.form.add("responsible", _("In charge"), location.build_person_field(), 7)
     dialog.form.add("due_on", pgettext("decision", "Due"), DateEdit(DateTense.COMING, today=lambda: held_on), 5)
     held_on = location.page.facts.held_on
@@ -117,7 +115,7 @@ def open_movement_sentence_dialog(location: MinutesLocation, insert: Callable[[s
     options = [(index, _(label)) for index, (label, _sentence) in enumerate(_MOVEMENTS)]
     dialog.form.add("who", _("Who"), location.build_person_field(), required=True)
     dialog.form.add("step", _("What happened"), ComboField(options), 7)
-    dialog.form.add("at", _("Hour"), TimeEdit(), 5)
+    dialog.form.add_time("at", _("Hour"), span=5)
     dialog.form.add("holder", _("Gives a proxy to"), location.build_person_field(), help=_("Optional"))
 
     def build_sentence(typed: dict[str, Any]) -> str:
@@ -136,8 +134,8 @@ def open_movement_sentence_dialog(location: MinutesLocation, insert: Callable[[s
 def open_pause_sentence_dialog(location: MinutesLocation, insert: Callable[[str], None]) -> FactDialog:
     """Ask for the hours of a suspension in a meeting that was not run live, and ``insert`` the sentence."""
     dialog = location.build_dialog(_("Suspension"), _("The times are optional."), 270)
-    dialog.form.add("from_at", _("Suspended at"), TimeEdit(), 6)
-    dialog.form.add("to_at", _("Resumed at"), TimeEdit(), 6)
+    dialog.form.add_time("from_at", _("Suspended at"), span=6)
+    dialog.form.add_time("to_at", _("Resumed at"), span=6)
 
     def build_sentence(typed: dict[str, Any]) -> str:
         start, end = typed["from_at"], typed["to_at"]

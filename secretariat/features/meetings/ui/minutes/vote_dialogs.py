@@ -11,7 +11,6 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import QTimer
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.field_copying_and_validation import copy_fields
@@ -39,7 +38,7 @@ from secretariat.features.meetings.voting.rules.stated_result import StatedResul
 from secretariat.ui.actions import act
 from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
-from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 
@@ -85,8 +84,8 @@ def open_resolution_text_dialog(
     title = _("Text changed in the meeting") if has_both else _("Text of the resolution")
     dialog = location.build_dialog(title, format_resolution_label(fact), 530 if has_both else 330)
     if has_both:
-        dialog.form.add("presented_text", _("Text presented"), QPlainTextEdit())
-    dialog.form.add("text", _("Text voted"), QPlainTextEdit(), required=True)
+        dialog.form.add_paragraphs("presented_text", _("Text presented"))
+    dialog.form.add_paragraphs("text", _("Text voted"), required=True)
     if has_both:
         dialog.form.add("amended_by", _("Proposed by"), location.build_person_field())
 
@@ -151,16 +150,16 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
     if not is_live:
         # An item's own vote is renamed with the item, where its type is checked.
         if item is None and all(row.title != values.get("title") for row in meeting.meeting.agenda):
-            form.add("title", _("Title"), QLineEdit(), required=True)
-        form.add("text", _("Text voted"), QPlainTextEdit())
-        form.add("is_unanimous", _("Without figures"), QCheckBox(_("Unanimously")), 4)
+            form.add_text("title", _("Title"), required=True)
+        form.add_paragraphs("text", _("Text voted"))
+        form.add_checkbox("is_unanimous", _("Without figures"), text=_("Unanimously"), span=4)
         outcomes = [(state.value, capitalise_first(_(state.label))) for state in _OUTCOMES]
         form.add("outcome", _("Result"), ComboField([(None, _("Calculated from the votes")), *outcomes]), 8)
     values |= _add_count_fields(dialog, tallies, fact)
     _add_majority_hint(dialog, location, fact)
     if not is_live:
         add_procedure_field(dialog, 8)
-    form.add("at", _("Hour"), TimeEdit(), 4, required=is_live)
+    form.add_time("at", _("Hour"), span=4, required=is_live)
     if meeting.statutes.casting_vote:
         options = [(None, "—"), *((choice.value, _(choice.label).capitalize()) for choice in tuple(BallotChoice)[:2])]
         form.add("casting", _("Chair’s vote in a tie"), ComboField(options), 8)

@@ -39,7 +39,6 @@ from secretariat.ui.widgets.basic_controls import (
     icon_button,
     row,
 )
-from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
@@ -96,13 +95,13 @@ class StatutesSection(SettingsSection):
             return
         kind: MeetingKind = self.kind.value()
         self._latest = select_rules_in_force(self._rows, kind, date.max)
-        form = FormWidget()
+        form = FormWidget(self.context)
         restrict(Permission.SECRETARIAT, form)
-        form.add(
+        form.add_date(
             "effective_on",
             _("Date of the change"),
-            DateEdit(DateTense.ENTRY, today=self.context.today),
-            7,
+            tense=DateTense.ENTRY,
+            span=7,
             help=_("Leave empty, unless an assembly has changed the rule."),
         )
         values: dict[str, Any] = {}

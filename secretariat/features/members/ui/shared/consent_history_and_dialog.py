@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense
@@ -19,7 +19,6 @@ from secretariat.features.members.rows import ConsentRow
 from secretariat.features.members.rules import DEFAULT_CONSENT_TEXTS, Purpose
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, wrap_layout
-from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 PURPOSES: dict[str, str] = {purpose.value: purpose.label for purpose in Purpose}
@@ -92,13 +91,12 @@ def open_consent_dialog(
 ) -> FormDialog:
     """Open the dialog that records a consent (date and exact text) or an opt-out (date only)."""
     context = page.context
-    form = FormWidget()
-    form.add("given_on", _("Day"), DateEdit(DateTense.PAST, today=context.today), 5, required=True)
+    form = FormWidget(context)
+    form.add_date("given_on", _("Day"), tense=DateTense.PAST, span=5, required=True)
     if not is_refused:
-        form.add(
+        form.add_paragraphs(
             "wording",
             _("Text shown to the person"),
-            QPlainTextEdit(),
             required=True,
             help=_("Copy the sentence that the person ticked, signed or heard. It serves as proof."),
         )

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, BinaryIO, Self
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLineEdit, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.file_names import safe_file_name
@@ -116,12 +116,8 @@ class LabelSheetDialog(ModalDialog):
         )
         self.form.add("right", _("Move right (mm)"), MillimetreEdit(), 6)
         self.form.add("down", _("Move down (mm)"), MillimetreEdit(), 6)
-        self.form.add(
-            "outlines",
-            _("Outlines"),
-            QCheckBox(_("Print the outlines")),
-            12,
-            help=_("For a test on plain paper."),
+        self.form.add_checkbox(
+            "outlines", _("Outlines"), text=_("Print the outlines"), span=12, help=_("For a test on plain paper.")
         )
         self.add_options(self.form)
         self.form.finish()

@@ -208,8 +208,8 @@ def open_task_dialog(
 def open_objective_dialog(page: Page, objective: ObjectiveRow) -> FormDialog:
     """Open a dialog to edit or delete an objective."""
     notes, form = page.context.opened.notes, FormWidget()
-    form.add("title", _("Objective"), QLineEdit(), required=True)
-    form.add("details", _("In a few lines"), QPlainTextEdit())
+    form.add_text("title", _("Objective"), required=True)
+    form.add_paragraphs("details", _("In a few lines"))
     dialog = FormDialog(
         page,
         form,
