@@ -81,6 +81,8 @@ FROZEN = {
     "0042_enrolments.py": "3edeedb4ca787197",
     "0043_money_received.py": "21fdf9b55bbd483a",
     "0044_one_meeting_record.py": "07d6dfc31216cc81",
+    "0045_mail_sent_once.py": "adc9d524c40e3bcc",
+    "0046_member_photos.py": "693ff624bc43a186",
 }
 
 

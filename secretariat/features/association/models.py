@@ -53,6 +53,8 @@ class Association(Record):
     )
     year_start_month: Mapped[int] = mapped_column(default=1)
     card_key: Mapped[str] = mapped_column(default="")
+    # The keys of the member fields that are printed on membership cards.
+    card_fields: Mapped[list[str]] = mapped_column(Json, default=list)
     departements: Mapped[list[Any]] = mapped_column(Json, default=list)
     is_demonstration: Mapped[bool] = mapped_column(default=False)
     letters_on_recto: Mapped[bool] = mapped_column(default=False)

@@ -246,6 +246,20 @@ class MemberDiscount(Record):
     year: Mapped[int | None] = mapped_column(default=None)
 
 
+class MemberPhoto(Record):
+    """Store a member's photograph, as the digest of an attachment.
+
+    A new photograph gets a new row, because erasure finds the former ones among the journal's deleted rows.
+    """
+
+    __tablename__ = "member_photo"
+    __extra__ = (UniqueConstraint("party_id"),)
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=DELETE_WITH_PARTY)
+    digest: Mapped[str]
+    added_on: Mapped[date]
+
+
 class CompetenceDomain(Record):
     """Store a domain of competence, used as a tag."""
 
