@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any, cast
 
-from PySide6.QtCore import Qt, QTimer
-from PySide6.QtGui import QFocusEvent, QGuiApplication, QKeyEvent
+from PySide6.QtCore import QEvent, Qt, QTimer
+from PySide6.QtGui import QActionEvent, QFocusEvent, QGuiApplication, QKeyEvent
 from PySide6.QtWidgets import QAbstractButton, QDialog, QMenu, QPushButton, QWidget
 
 from secretariat.core.roles import Permission
@@ -84,6 +84,20 @@ def as_navigation_button(widget: QWidget | None) -> QAbstractButton | None:
 
 class PlainMenu(QMenu):
     """Show the texts of a menu's actions literally, without mnemonics."""
+
+    is_group = False  # a submenu whose entries make sense without its title
+
+    def add_group(self, title: str) -> PlainMenu:
+        """Add a submenu of related actions, to keep this menu to eight entries. It is hidden while it is empty."""
+        group = PlainMenu(_escape_ampersands(title), self)
+        group.is_group = True
+        self.addMenu(group).setVisible(False)
+        return group
+
+    def actionEvent(self, event: QActionEvent) -> None:
+        super().actionEvent(event)
+        if self.is_group and event.type() == QEvent.Type.ActionAdded and not event.action().isSeparator():
+            self.menuAction().setVisible(True)
 
     def addAction(self, *args: Any, needs: Permission | None = None) -> Any:
         """Add an action. Its callback gets no argument, and ``needs`` is by default the callback's permission."""

@@ -26,7 +26,7 @@ from secretariat.features.search.rules import MatchQuality
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PALETTE_SUGGESTIONS, PaletteSuggestion
 from secretariat.hookspecs.window import MenuCommand, find_page
 from secretariat.ui.context import UiContext
-from secretariat.ui.widgets.ampersand_safe_controls import strip_menu_markup
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu, strip_menu_markup
 
 _MIN_KEYWORD_PREFIX = 3  # letters needed to match a word outside the title
 _NO_PREFIX = 99
@@ -206,7 +206,8 @@ def iter_record_actions(name: str, menu: QMenu, parent_title: str = "") -> Itera
             else strip_menu_markup(action.text())
         )
         if isinstance(submenu := action.menu(), QMenu):
-            yield from iter_record_actions(name, submenu, title)
+            is_group = isinstance(submenu, PlainMenu) and submenu.is_group
+            yield from iter_record_actions(name, submenu, "" if is_group else title)
         elif action.isEnabled() and not action.isSeparator():
             yield PaletteAction(
                 title=title,
