@@ -59,7 +59,10 @@ class OfficeClosure(Record):
 
 
 class Event(Record):
-    """Store an event organised by the association."""
+    """Store an event organised by the association.
+
+    The dates of a repeated event share a ``series_uid``. With ``activity_id``, it is meant for that activity's members.
+    """
 
     __tablename__ = "event"
     __side_effects__ = _TICKET_DEBTS
@@ -89,6 +92,8 @@ class Event(Record):
     kind_id: Mapped[int | None] = mapped_column(ForeignKey("event_kind.id"), default=None, index=True)
     body_id: Mapped[int | None] = mapped_column(ForeignKey("body.id"), default=None, index=True)
     copied_from_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), default=None, index=True)
+    series_uid: Mapped[str | None] = mapped_column(default=None)
+    activity_id: Mapped[int | None] = mapped_column(ForeignKey("activity.id"), default=None, index=True)
 
 
 class Registration(Record):
