@@ -6,7 +6,7 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QPoint, QSize, Qt, Signal
-from PySide6.QtWidgets import QAbstractButton, QLineEdit, QMenu, QWidget
+from PySide6.QtWidgets import QAbstractButton, QMenu, QWidget
 
 from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
@@ -141,7 +141,7 @@ def open_account_numbers_dialog(page: Page, accounts: PeriodAccounts) -> None:
     """Open the dialog that edits the number of each ledger account."""
     form = FormWidget()
     for account in LedgerAccount:
-        form.add(account.value, _(account.label), QLineEdit(), 4)
+        form.add_text(account.value, _(account.label), accounts.numbers.get(account), span=4)
     FormDialog(
         page,
         form,
@@ -156,7 +156,7 @@ def open_account_numbers_dialog(page: Page, accounts: PeriodAccounts) -> None:
         make=lambda values: SetAccountNumbers(
             numbers={LedgerAccount(key): number for key, number in values.items()}, over=accounts.numbers
         ),
-    ).begin({account.value: number for account, number in accounts.numbers.items()})
+    ).begin()
 
 
 class AccountingExportView(Page):

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
+from PySide6.QtWidgets import QCheckBox, QLineEdit
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, get_choice_labels, ngettext
@@ -41,22 +41,29 @@ def open_charter_dialog(
     page: Page, charter: CharterRow | None, then: Callable[[int], object], *, is_correction: bool
 ) -> FormDialog:
     """Open a dialog to add a charter, add an edition or correct the current edition."""
-    context, form, text = page.context, FormWidget(), QPlainTextEdit()
+    context = page.context
+    form = FormWidget()
     today, correction_box, saved_ids = (
         context.today(),
         QCheckBox(_("Keep the existing signatures")),
         list[int](),
     )
     day, is_open = DateEdit(DateTense.PAST, today=lambda: today), QCheckBox(_("Allow non-members"))
-    text.setFixedHeight(_TEXT_HEIGHT)
-    form.add_text("title", _("Title"), span=8, required=True)
-    form.add("kind", _("Kind"), EnumField(CharterKind, get_choice_labels(CharterKind)), 4)
-    form.add("text", _("Text"), text, required=True)
-    form.add("dated_on", _("Adopted on"), day, 4, required=True)
-    form.add_text("adopted_by", _("Adopted by"), span=4)
-    form.add("is_open", _("Who may sign"), is_open, 4)
+    form.add_text("title", _("Title"), charter.title if charter else "", span=8, required=True)
+    form.add_enum("kind", _("Kind"), charter.kind if charter else CharterKind.CHARTER, span=4)
+    form.add_paragraphs("text", _("Text"), charter.edition.text if charter else "", required=True, height=_TEXT_HEIGHT)
+    form.add(
+        "dated_on",
+        _("Adopted on"),
+        day,
+        4,
+        value=charter.edition.dated_on if charter and is_correction else today,
+        required=True,
+    )
+    form.add_text("adopted_by", _("Adopted by"), charter.edition.adopted_by if charter else "", span=4)
+    form.add("is_open", _("Who may sign"), is_open, 4, value=bool(charter and charter.is_open))
     if charter is not None:
-        form.add("is_correction", _("Spelling or layout only"), correction_box)
+        form.add("is_correction", _("Spelling or layout only"), correction_box, value=is_correction)
 
     def build_command(values: dict[str, Any]) -> SaveCharter:
         return SaveCharter(id=charter.id if charter else None, version=charter.version if charter else None, **values)
@@ -86,16 +93,7 @@ def open_charter_dialog(
                 subtitle = _("You are correcting version {number}. Existing signatures remain valid.")
             dialog.set_subtitle(subtitle.format(number=edition.number + (not correction_box.isChecked())))
 
-    values: dict[str, Any] = {"dated_on": today, "kind": CharterKind.CHARTER}
-    if charter is not None:
-        values |= {"title": charter.title, "kind": charter.kind, "is_open": charter.is_open}
-        values |= {
-            "text": charter.edition.text,
-            "adopted_by": charter.edition.adopted_by,
-            "is_correction": is_correction,
-        }
-        values |= {"dated_on": charter.edition.dated_on} if is_correction else {}
-    dialog.begin(values)
+    dialog.begin()
     form.changed.connect(update_fields)
     update_fields()
     form.focus("text" if charter else "title")

@@ -65,8 +65,7 @@ from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button, label, with_accessible_name
 from secretariat.ui.widgets.basic_controls import row as layout_row
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
-from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_checkable import CheckableTableView
@@ -118,11 +117,13 @@ def open_grant_form(
 ) -> FormDialog:
     """Open the form to create or edit a grant application. ``on_saved`` receives the grant's id."""
     service, saved = page.context.opened.service(GrantsService), []
-    form = FormWidget()
+    last_year = row.year_to if row and row.year_to != row.year_from else None
+    form = FormWidget(page.context, "subsidy", row)
     form.add(
         "funder",
         _("Funder"),
         build_name_completion_field(overview.funders, _("Funder")),
+        value=row.funder if row else "",
         required=True,
         check=build_new_name_check(overview.funders, _("A new funder")),
         missing=_("Enter the funder’s name."),
@@ -131,6 +132,7 @@ def open_grant_form(
         "action",
         _("Funded action"),
         build_name_completion_field(overview.actions, _("Funded action")),
+        value=row.action if row else "",
         required=True,
         check=build_new_name_check(overview.actions, _("A new action")),
         missing=_("Enter the action to be funded."),
@@ -140,73 +142,74 @@ def open_grant_form(
         _("Amount requested"),
         MoneyEdit(currency=overview.currency),
         6,
+        value=row.asked if row else None,
         required=True,
         missing=_("Enter the amount requested."),
     )
-    form.add("year_from", _("For the year"), CountEdit(_YEAR_ERROR, minimum=1000, max_digits=4), 3, required=True)
-    form.add("year_to", _("Until the year"), CountEdit(_YEAR_ERROR, minimum=1000, max_digits=4), 3)
+    form.add(
+        "year_from",
+        _("For the year"),
+        CountEdit(_YEAR_ERROR, minimum=1000, max_digits=4),
+        3,
+        value=row.year_from if row else overview.year,
+        required=True,
+    )
+    form.add("year_to", _("Until the year"), CountEdit(_YEAR_ERROR, minimum=1000, max_digits=4), 3, value=last_year)
     if row is not None:
-        form.add("aid", _("Type of aid"), ComboField([(aid, _(aid.label)) for aid in AidType]))
+        form.add_choice("aid", _("Type of aid"), row.aid, [(aid, _(aid.label)) for aid in AidType])
     dialog = FormDialog(
         page,
         form,
         title=_("Edit the grant") if row else _("New grant application"),
         verb=_("Save"),
-        make=lambda values: SaveGrant(id=row.id if row else None, version=row.version if row else None, **values),
+        make=lambda values: SaveGrant(id=form.record_id, version=form.version, **values),
         send=lambda command: saved.append(service.save_grant(command)),
         then=lambda: on_saved(saved[-1]),
         size=QSize(600, 440 if row else 380),
-        draft_name=f"subsidy:{row.id if row else 'new'}",
+        draft_name=form.draft_name,
     )
-    dialog.begin(
-        {"year_from": overview.year}
-        if row is None
-        else {
-            "funder": row.funder,
-            "action": row.action,
-            "asked": row.asked,
-            "year_from": row.year_from,
-            "aid": row.aid,
-            "year_to": row.year_to if row.year_to != row.year_from else None,
-        }
-    )
+    dialog.begin()
     return dialog
-
-
-def _build_date_field(row: GrantRow, tense: DateTense) -> DateEdit:
-    return DateEdit(tense, today=lambda: row.today)
 
 
 def open_grant_step_form(page: Page, row: GrantRow, kind: GrantStepKind, *, is_sent: bool = False) -> FormDialog:
     """Open the form of a grant step other than a payment. ``is_sent`` prefills today's date."""
     service, step = page.context.opened.service(GrantsService), row.step(kind)
-    form = FormWidget()
-    values: dict[str, Any] = {"done_on": step.done_on or (row.today if is_sent else None), "due_on": step.due_on}
+    form = FormWidget(page.context)
+    done_on = step.done_on or (row.today if is_sent else None)
     fixed_values: dict[str, Any] = {"subsidy_id": row.id, "version": row.version}
     make: Callable[..., object]
     send: Callable[[Any], object]
     if kind is GrantStepKind.DECISION:
         make, send = RecordGrantDecision, service.record_decision
-        form.add("done_on", _("Notified on"), _build_date_field(row, DateTense.PAST), 6)
+        form.add_date("done_on", _("Notified on"), done_on, tense=DateTense.PAST, span=6)
         form.add(
             "granted",
             _("Amount granted"),
             MoneyEdit(currency=row.currency),
             6,
+            value=row.granted,
             help=_("{amount} requested", amount=format_grant_amount(row.asked, row.currency)),
         )
-        form.add_text("refusal", _("Reason, if refused"))
-        form.add("due_on", _("Answer expected on"), _build_date_field(row, DateTense.COMING), 6)
-        values |= {"granted": row.granted, "refusal": row.refusal}
+        form.add_text("refusal", _("Reason, if refused"), row.refusal)
+        form.add_date("due_on", _("Answer expected on"), step.due_on, tense=DateTense.COMING, span=6)
     elif kind is GrantStepKind.CONVENTION:
         make, send = RecordGrantAgreement, service.record_agreement
-        form.add("done_on", _("Agreement signed on"), _build_date_field(row, DateTense.PAST), 4)
-        form.add_text("reference", _("Agreement number"), span=4)
-        form.add("due_on", _("To sign by"), _build_date_field(row, DateTense.COMING), 4)
-        form.add("cap_percent", _("Limit, as % of cost"), CountEdit(PERCENT_ERROR), 4)
-        form.add("volunteering", _("Volunteer time accepted"), MoneyEdit(currency=row.currency), 4)
-        form.add("gap_percent", _("Explain variances above (%)"), CountEdit(PERCENT_ERROR), 4, required=True)
-        values |= {key: getattr(row, key) for key in form.fields.keys() - values.keys()}
+        form.add_date("done_on", _("Agreement signed on"), done_on, tense=DateTense.PAST, span=4)
+        form.add_text("reference", _("Agreement number"), row.reference, span=4)
+        form.add_date("due_on", _("To sign by"), step.due_on, tense=DateTense.COMING, span=4)
+        form.add("cap_percent", _("Limit, as % of cost"), CountEdit(PERCENT_ERROR), 4, value=row.cap_percent)
+        form.add(
+            "volunteering", _("Volunteer time accepted"), MoneyEdit(currency=row.currency), 4, value=row.volunteering
+        )
+        form.add(
+            "gap_percent",
+            _("Explain variances above (%)"),
+            CountEdit(PERCENT_ERROR),
+            4,
+            value=row.gap_percent,
+            required=True,
+        )
     else:
         make, send, fixed_values["kind"] = SetGrantStepDates, service.set_step_dates, kind
         legal_hint = (
@@ -214,8 +217,8 @@ def open_grant_step_form(page: Page, row: GrantRow, kind: GrantStepKind, *, is_s
             if kind is GrantStepKind.REPORT
             else ""
         )
-        form.add("done_on", _("Grant file sent on"), _build_date_field(row, DateTense.PAST), 6)
-        form.add("due_on", _("To send by"), _build_date_field(row, DateTense.COMING), 6, help=legal_hint)
+        form.add_date("done_on", _("Grant file sent on"), done_on, tense=DateTense.PAST, span=6)
+        form.add_date("due_on", _("To send by"), step.due_on, tense=DateTense.COMING, span=6, help=legal_hint)
     dialog = FormDialog(
         page,
         form,
@@ -227,7 +230,7 @@ def open_grant_step_form(page: Page, row: GrantRow, kind: GrantStepKind, *, is_s
         draft_name=f"subsidy-step:{row.id}:{kind}",
         size=QSize(640, {2: 280, 4: 410}.get(len(form.fields), 320)),
     )
-    dialog.begin(values)
+    dialog.begin()
     form.focus("done_on")
     return dialog
 
@@ -249,18 +252,19 @@ def open_grant_instalment_form(
         legal_hint = _(
             "Unless agreed otherwise, {day}", day=format_short_date(compute_grant_payment_due_date(notified_on))
         )
-    form = FormWidget()
+    form = FormWidget(page.context)
     form.add(
         "amount",
         _("Amount"),
         MoneyEdit(currency=row.currency),
         6,
+        value=_suggest_amount(detail, step),
         help=_("{amount} to come", amount=format_grant_amount(row.awaited - detail.withheld, row.currency)),
     )
-    form.add("kind", _("Kind"), ComboField([(kind, _(kind.label)) for kind in PAYMENT_STEPS]), 6)
-    form.add("due_on", _("Payment expected on"), _build_date_field(row, DateTense.COMING), 6, help=legal_hint)
+    form.add_choice("kind", _("Kind"), step.kind, [(kind, _(kind.label)) for kind in PAYMENT_STEPS], span=6)
+    form.add_date("due_on", _("Payment expected on"), step.due_on, tense=DateTense.COMING, span=6, help=legal_hint)
     if step.transaction_id is not None or row.aid is AidType.IN_KIND:
-        form.add("done_on", _("Payment received on"), _build_date_field(row, DateTense.PAST), 6)
+        form.add_date("done_on", _("Payment received on"), step.done_on, tense=DateTense.PAST, span=6)
     if step.transaction_id is not None:
         form.add("account_id", _("Account"), _build_account_field(overview, step.account_id))
     dialog = FormDialog(
@@ -283,8 +287,7 @@ def open_grant_instalment_form(
     )
     if step in row.instalments:
         add_remove_button(page, dialog, _("Delete"), lambda: service.remove_instalment(row.id, step))
-    values = {"amount": _suggest_amount(detail, step), "kind": step.kind, "due_on": step.due_on}
-    dialog.begin(values | {"done_on": step.done_on} if step.done_on else values)
+    dialog.begin()
     return dialog
 
 
@@ -323,7 +326,13 @@ def open_action_budget_form(page: Page, overview: GrantsOverview, detail: GrantD
     for category in overview.categories:
         is_offered = not category.is_hidden and category.key is not CategoryKey.BAD_DEBTS
         if str(category.id) in amounts or (category.kind is CategoryKind.EXPENSE and is_offered):
-            form.add(str(category.id), category.name, MoneyEdit(currency=row.currency), 4)
+            form.add(
+                str(category.id),
+                category.name,
+                MoneyEdit(currency=row.currency),
+                4,
+                value=amounts.get(str(category.id)),
+            )
     dialog = FormDialog(
         page,
         form,
@@ -337,7 +346,7 @@ def open_action_budget_form(page: Page, overview: GrantsOverview, detail: GrantD
         size=QSize(820, 560),
         draft_name=f"subsidy-budget:{row.id}:{year}",
     )
-    dialog.begin(amounts)
+    dialog.begin()
     return dialog
 
 

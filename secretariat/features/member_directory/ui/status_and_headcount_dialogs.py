@@ -19,7 +19,6 @@ from secretariat.features.members.rules import ENDED, STATE_LABELS, State, get_c
 from secretariat.features.members.ui.shared.code_and_picker_fields import build_headcount_edit
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -29,7 +28,7 @@ DoneCallback = Callable[[], Any] | None
 def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
     """Open the dialog that changes a member's state as of a date, which may be in the future."""
     app, today = page.app, page.setting.today
-    form = FormWidget()
+    form = FormWidget(page.context)
     possible = [
         (state, _(STATE_LABELS[state]))
         for state in list_next_states(row.kind, row.state)
@@ -40,7 +39,7 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
         possible.append((row.state, _("{state} (cancel the planned change)", state=_(STATE_LABELS[row.state]))))
     states = ComboField([(None, _("To choose")), *possible])
     form.add("state", _("New status"), states, 6, value=None, required=True)
-    form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: today), 6, value=today, required=True)
+    form.add_date("since", _("From"), today, tense=DateTense.EITHER, span=6, required=True)
     form.add_text(
         "decided_by",
         _("Decided by"),
@@ -77,15 +76,8 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
 def open_departure_dialog(page: BaseMembersPage, rows: Sequence[MemberRow]) -> FormDialog:
     """Open the dialog that records the resignation of members in one step."""
     setting, ids = page.setting, tuple(row.id for row in rows)
-    form = FormWidget()
-    form.add(
-        "since",
-        _("Left on"),
-        DateEdit(DateTense.EITHER, today=lambda: setting.today),
-        6,
-        value=setting.today,
-        required=True,
-    )
+    form = FormWidget(page.context)
+    form.add_date("since", _("Left on"), setting.today, tense=DateTense.EITHER, span=6, required=True)
     if not setting.member_kind.has_organisations:
         form.add_widget(
             label(
@@ -111,7 +103,7 @@ def open_departure_dialog(page: BaseMembersPage, rows: Sequence[MemberRow]) -> F
 def open_readmission_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
     """Open the dialog that starts a new membership period for a former member, who keeps the same number."""
     app, setting = page.app, page.setting
-    form = FormWidget()
+    form = FormWidget(page.context)
     form.add(
         "category_id",
         get_category_title(setting.member_kind),
@@ -121,23 +113,16 @@ def open_readmission_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCal
         required=True,
     )
     if setting.member_kind.has_organisations:
-        form.add(
+        form.add_choice(
             "college_id",
             _("College"),
-            ComboField([(None, "—"), *((c.id, c.name) for c in setting.colleges)]),
-            6,
-            value=row.college_id,
+            row.college_id,
+            [(None, "—"), *((c.id, c.name) for c in setting.colleges)],
+            span=6,
         )
-    form.add(
-        "joined_on",
-        _("Joined on"),
-        DateEdit(DateTense.ENTRY, today=lambda: setting.today),
-        4,
-        value=setting.today,
-        required=True,
-    )
+    form.add_date("joined_on", _("Joined on"), setting.today, tense=DateTense.ENTRY, span=4, required=True)
     form.add_text("admitted_by", _("Admitted by"), span=8)
-    form.add("admitted_on", _("Admitted on"), DateEdit(DateTense.ORIGIN, today=lambda: setting.today), 4)
+    form.add_date("admitted_on", _("Admitted on"), tense=DateTense.ORIGIN, span=4)
     dialog = FormDialog(
         page,
         form,
@@ -157,11 +142,9 @@ def open_readmission_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCal
 def open_headcount_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
     """Open the dialog that records a member's number of employees on a date. Earlier counts are kept."""
     app, today = page.app, page.setting.today
-    form = FormWidget()
+    form = FormWidget(page.context)
     form.add("count", _("Headcount"), build_headcount_edit(), 6, required=True)
-    form.add(
-        "counted_on", _("Headcount on"), DateEdit(DateTense.PAST, today=lambda: today), 6, value=today, required=True
-    )
+    form.add_date("counted_on", _("Headcount on"), today, tense=DateTense.PAST, span=6, required=True)
     subtitle = "" if row.headcount is None else _("Last known headcount: {count}", count=row.headcount)
     dialog = FormDialog(
         page,

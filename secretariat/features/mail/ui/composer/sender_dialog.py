@@ -28,19 +28,15 @@ def ask_missing_sender(
     association = senders.association
     assert association is not None
     form = FormWidget()
-    values: dict[str, str] = {}
     if SenderDetail.ADDRESS in missing:
-        form.add_text("street", _("Address of the association"))
-        form.add_text("postcode", _("Postcode"), span=4)
-        form.add_text("city", _("Town"), span=8, required=True)
-        values |= {"street": association.street, "postcode": association.postcode, "city": association.city}
+        form.add_text("street", _("Address of the association"), association.street)
+        form.add_text("postcode", _("Postcode"), association.postcode, span=4)
+        form.add_text("city", _("Town"), association.city, span=8, required=True)
     if SenderDetail.EMAIL in missing:
-        form.add_text("email", _("E-mail of the association"))
-        values["email"] = senders.sender().address
+        form.add_text("email", _("E-mail of the association"), senders.sender().address)
     if SenderDetail.SIGNER in missing:
         form.add_text("signatory", _("Signed by (first name and surname)"), span=8, required=True)
         form.add_text("title", pgettext("mandate", "Function"), span=4, required=True)
-        values |= {"signatory": "", "title": ""}
     dialog = FormDialog(
         page,
         form,
@@ -60,4 +56,4 @@ def ask_missing_sender(
             send_anyway()
 
         dialog.footer.insertWidget(0, button(_("Send without completing"), "quiet", on=decline))
-    dialog.begin(values)
+    dialog.begin()

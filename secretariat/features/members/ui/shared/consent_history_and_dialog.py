@@ -92,11 +92,12 @@ def open_consent_dialog(
     """Open the dialog that records a consent (date and exact text) or an opt-out (date only)."""
     context = page.context
     form = FormWidget(context)
-    form.add_date("given_on", _("Day"), tense=DateTense.PAST, span=5, required=True)
+    form.add_date("given_on", _("Day"), context.today(), tense=DateTense.PAST, span=5, required=True)
     if not is_refused:
         form.add_paragraphs(
             "wording",
             _("Text shown to the person"),
+            _(DEFAULT_CONSENT_TEXTS[Purpose(purpose)]) if purpose in PURPOSES else "",
             required=True,
             help=_("Copy the sentence that the person ticked, signed or heard. It serves as proof."),
         )
@@ -113,6 +114,5 @@ def open_consent_dialog(
         make=lambda values: AddConsent(party_id=party_id, purpose=purpose, is_refused=is_refused, **values),
         draft_name=f"consent:{party_id}:{purpose}:{is_refused}",
     )
-    default_text = _(DEFAULT_CONSENT_TEXTS[Purpose(purpose)]) if purpose in PURPOSES else ""
-    dialog.begin({"given_on": context.today(), "wording": default_text})
+    dialog.begin()
     return dialog

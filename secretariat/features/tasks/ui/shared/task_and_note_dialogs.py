@@ -208,8 +208,8 @@ def open_task_dialog(
 def open_objective_dialog(page: Page, objective: ObjectiveRow) -> FormDialog:
     """Open a dialog to edit or delete an objective."""
     notes, form = page.context.opened.notes, FormWidget()
-    form.add_text("title", _("Objective"), required=True)
-    form.add_paragraphs("details", _("In a few lines"))
+    form.add_text("title", _("Objective"), objective.title, required=True)
+    form.add_paragraphs("details", _("In a few lines"), objective.details)
     dialog = FormDialog(
         page,
         form,
@@ -225,7 +225,7 @@ def open_objective_dialog(page: Page, objective: ObjectiveRow) -> FormDialog:
         act(page.context, lambda _progress: notes.remove_objective(objective.id), on_done=dialog.finish, owner=dialog)
 
     dialog.footer.insertWidget(0, button(_("Delete"), "danger", icon="trash", on=remove))
-    dialog.begin(asdict(objective))
+    dialog.begin()
     return dialog
 
 
@@ -234,7 +234,7 @@ def open_note_dialog(page: Page, detail: MemberDetail, note: PartyNoteRow | None
     app, text = page.context.opened, QPlainTextEdit()
     form = FormWidget()
     if note is None:
-        form.add("notes", _("Notes"), text)
+        form.add("notes", _("Notes"), text, value=detail.notes)
         dialog = FormDialog(
             page,
             form,
@@ -246,13 +246,13 @@ def open_note_dialog(page: Page, detail: MemberDetail, note: PartyNoteRow | None
             send=app.members.edit_member,
             draft_name=f"notes:{detail.id}",
         )
-        dialog.begin({"notes": detail.notes})
+        dialog.begin()
     else:
         people = {None: NOTHING} | {contact.person_id: contact.name for contact in detail.contacts}
         people |= {note.person_id: note.person} if note.person_id else {}
-        form.add("text", _("Summary of the exchange"), text, required=True)
-        form.add("kind", _("Kind"), ComboField([(kind, _(kind.label)) for kind in EDITABLE_NOTE_KINDS]), 5)
-        form.add("person_id", _("Contact person"), ComboField([*people.items()]), 7)
+        form.add("text", _("Summary of the exchange"), text, value=note.text, required=True)
+        form.add_choice("kind", _("Kind"), note.kind, [(kind, _(kind.label)) for kind in EDITABLE_NOTE_KINDS], span=5)
+        form.add_choice("person_id", _("Contact person"), note.person_id, [*people.items()], span=7)
         dialog = FormDialog(
             page,
             form,
@@ -264,7 +264,7 @@ def open_note_dialog(page: Page, detail: MemberDetail, note: PartyNoteRow | None
             send=app.notes.edit_note,
             draft_name=f"note:{note.id}",
         )
-        dialog.begin({"text": note.text, "kind": note.kind, "person_id": note.person_id})
+        dialog.begin()
     text.setFocus()
     text.moveCursor(QTextCursor.MoveOperation.End)
     return dialog
