@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Protocol
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QMenu, QWidget
 
+from secretariat.core.i18n import _
+
 if TYPE_CHECKING:
     from secretariat.core.routes import Route
     from secretariat.ui.context import UiContext
@@ -91,7 +93,9 @@ class Page(QWidget):
         from secretariat.ui.list_export import export_list_to_file
 
         table = self.get_exportable_list()
-        if table is not None:
+        if table is None:
+            self.context.notify(_("There is no list to export here."), kind="refused")
+        else:
             export_list_to_file(self.context, self, table)
 
     def export_records(self) -> None:

@@ -27,7 +27,7 @@ def read_tabs(window: MainWindow) -> dict[str, list[str]]:
         if button.isVisible():
             button.click()
             row = window.subtabs.buttons if window.subtabs is not None else []
-            labels[button.accessibleName()] = [subtab.text().partition(" · ")[0] for subtab in row]
+            labels[button.accessibleName()] = [subtab.text().rstrip(" 0123456789") for subtab in row]
     return labels
 
 

@@ -16,6 +16,7 @@ from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper
+from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.windows import settle, until
 
 pytestmark = pytest.mark.leaves_home
@@ -87,10 +88,9 @@ def test_a_button_that_loses_its_words_has_its_pictogram_in_the_middle() -> None
 
 
 def test_a_narrow_report_says_its_period_whole(opened: MainWindow, qtbot: QtBot) -> None:
-    subtitle = page_at(opened, YearReportRoute(), ENLARGED).head.subtitle
-    until(
-        opened, lambda: 0 < subtitle.fontMetrics().horizontalAdvance(subtitle.whole_text()) <= subtitle.width(), qtbot
-    )
+    header = page_at(opened, YearReportRoute(), ENLARGED).head
+    until(opened, header.subtitle.isVisible, qtbot)
+    assert_no_cut_text(header)
 
 
 def test_a_new_record_among_the_hours_is_one_of_hours(opened: MainWindow, qtbot: QtBot) -> None:

@@ -47,7 +47,6 @@ class FilteredListCard(CardPanel):
         hint: str,
         name: str,
         nothing: str,
-        many_chips: bool = False,
         is_ticked: Filter | None = None,
         several: bool = False,
         parent: QWidget | None = None,
@@ -73,13 +72,9 @@ class FilteredListCard(CardPanel):
         self.footer = StatusFooter()
         self.empty = EmptyState("search", "")
         self._stack = make_stack(self.table, make_centred_panel(self.empty))
-        self.bar = row(
-            self.search, 4, None if many_chips else (self.chips, 1), self.columns, margins=(12, 8, 12, 8), spacing=8
-        )
+        self.bar = row(self.search, 4, (self.chips, 1), self.columns, margins=(12, 8, 12, 8), spacing=8)
         self.bar.setAlignment(self.chips, Qt.AlignmentFlag.AlignVCenter)
         self.add(self.bar)
-        if many_chips:  # the chips get their own line
-            self.add(row(self.chips, margins=(12, 0, 12, 8)))
         self.add(divider_line(), (self._stack, 1), divider_line(), self.footer)
         self.footer.setFixedHeight(32)
         self._connect()

@@ -23,10 +23,11 @@ from secretariat.ui.kit.record_inspector import RecordInspector, RecordSummary
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.basic_controls import add_page, button, column, label, make_stack
-from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
+from secretariat.ui.widgets.filter_chips import SegmentedControl, format_counted_label
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState, Toolbar
+from secretariat.ui.widgets.layout_containers import EmptyState
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:
@@ -53,7 +54,7 @@ class ListPage(Page, Generic[R]):
 
     title: ClassVar[str]
     permission: ClassVar[Permission] = Permission.COMMON  # needed to add, edit and delete
-    new_label: ClassVar[str] = ""  # without it, the page has no « Nouveau » button and no toolbar
+    new_label: ClassVar[str] = ""  # without it, the page has no « Nouveau » button
     search_hint: ClassVar[str] = N_("Search")
     empty_icon: ClassVar[str] = "list"
     empty_title: ClassVar[str] = N_("The list is empty")
@@ -81,14 +82,11 @@ class ListPage(Page, Generic[R]):
         self.inspector = RecordInspector()
         empty = EmptyState(self.empty_icon, _(self.empty_title), _(self.empty_hint), self.build_empty_actions())
         self.pane = ListPane(context, self.list, self.inspector, empty)
-        self.toolbar = Toolbar()
-        self.setLayout(column(self.toolbar, (self.pane, 1), spacing=0))
+        self.header = PageHeader(_(self.title), export=self.export_rows)
+        self.setLayout(column(self.header, (self.pane, 1), spacing=0))
         if self.new_label:
             self.new_button = button(_(self.new_label), "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
-            self.toolbar.add_left(label(_(self.title), "sub"))
-            self.toolbar.add_right(self.new_button)
-        else:
-            self.toolbar.hide()
+            self.header.add_main_action(self.new_button)
         self._connect_table()
         self.live = LiveQuery(self, context, self.load, self.show_rows)
 
@@ -224,7 +222,7 @@ class ListPage(Page, Generic[R]):
             self.pane.close_panel()
 
     def focus_areas(self) -> list[QWidget]:
-        return [self.toolbar, self.list, self.pane.side]
+        return [self.header, self.list, self.pane.side]
 
 
 class ListGroupPage(Page):
@@ -239,17 +237,17 @@ class ListGroupPage(Page):
         self.permission = first.permission
         self.choice = SegmentedControl([(key, _(page.title)) for key, page in lists.items()], name=title)
         self.new_button = button(_(first.new_label), "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
-        self.toolbar = Toolbar()
-        self.toolbar.add_left(self.choice)
-        self.toolbar.add_right(self.new_button)
+        self.header = PageHeader(title, export=self.export_rows)
+        self.header.add_filters(self.choice)
+        self.header.add_main_action(self.new_button)
         self._stack = make_stack(first)
         for page in others:
             add_page(self._stack, page)
         for page in lists.values():
-            page.toolbar.hide()
+            page.header.hide()
             page.live.is_shown = self.isVisible
             page.loaded.connect(self._update)
-        self.setLayout(column(self.toolbar, (self._stack, 1), spacing=0))
+        self.setLayout(column(self.header, (self._stack, 1), spacing=0))
         self.choice.chosen.connect(lambda _key: self._update())
 
     @property
@@ -258,7 +256,7 @@ class ListGroupPage(Page):
 
     def _update(self) -> None:
         for key, page in self._lists.items():
-            self.choice.set_text(key, f"{_(page.title)} · {len(page.rows)}" if page.rows else _(page.title))
+            self.choice.set_text(key, format_counted_label(_(page.title), len(page.rows) or None))
         self._stack.setCurrentWidget(self.current_list)
         self.new_button.setText(_(self.current_list.new_label))
         self.current_list.update_footer_and_inspector()
@@ -286,4 +284,4 @@ class ListGroupPage(Page):
         self.current_list.on_escape()
 
     def focus_areas(self) -> list[QWidget]:
-        return [self.toolbar, self.current_list.list, self.current_list.pane.side]
+        return [self.header, self.current_list.list, self.current_list.pane.side]

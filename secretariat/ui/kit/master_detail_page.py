@@ -16,6 +16,7 @@ from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import column, divider_line, make_stack, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -32,6 +33,10 @@ class DetailHeading(QWidget):
         first = row(self.title, *filter(None, (pill,)), None, spacing=10)
         self.setLayout(row((column(first, self.subtitle, spacing=2), 1), *actions))
 
+    def set_texts(self, title: str, subtitle: str) -> None:
+        self.title.setText(title)
+        self.subtitle.setText(subtitle)
+
 
 class MasterDetailPage(Page):
     """Show a list beside a detail widget, which a form replaces during editing.
@@ -45,7 +50,9 @@ class MasterDetailPage(Page):
         self.editor: RecordEditor | None = None
         self.side = Panel("surface", margins=(0,), spacing=0)
 
-    def build_layout(self, top: Panel, table: RowTableView, detail_widget: QWidget, *links: QPushButton) -> None:
+    def build_layout(
+        self, header: PageHeader, top: Panel, table: RowTableView, detail_widget: QWidget, *links: QPushButton
+    ) -> None:
         """Build the page layout, with ``top`` above the list and ``links`` below it."""
         self._list, self.right = table, make_stack(detail_widget)
         table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
@@ -54,7 +61,9 @@ class MasterDetailPage(Page):
         foot.add(row(*links, None, spacing=4))
         self.side.add(top, divider_line(), (table, 1), divider_line(), foot)
         self.side.setFixedWidth(_NARROW_WIDTH)
-        self.setLayout(row(self.side, divider_line(vertical=True), (self.right, 1), spacing=0))
+        self.header = header
+        body = row(self.side, divider_line(vertical=True), (self.right, 1), spacing=0)
+        self.setLayout(column(header, (body, 1), spacing=0))
         self.right.lower()  # a table there comes before the list: it is what is printed and exported
 
     @property
@@ -129,7 +138,7 @@ class MasterDetailPage(Page):
             self._list.setFocus()
 
     def focus_areas(self) -> list[QWidget]:
-        return [self.side, self.right]
+        return [self.header, self.side, self.right]
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Narrow the side list when the page is narrow."""

@@ -8,29 +8,28 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.ui.page_base import Page
-from secretariat.ui.widgets.basic_controls import column, divider_line, icon_button, row
-from secretariat.ui.widgets.layout_containers import PageHeader, Panel
+from secretariat.ui.widgets.basic_controls import column, icon_button
+from secretariat.ui.widgets.page_header import PageHeader
 
 
 class MeetingSubview(Page):
     """Frame a page, or a sub-view of a meeting once ``back`` is shown. Subclasses fill ``body``.
 
-    ``left`` fires when the user goes back.
+    The last of ``actions`` is the main one. ``left`` fires when the user goes back.
     """
 
     left = Signal()
+    has_export = False
 
     def __init__(self, title: str, *actions: QWidget, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.back = icon_button("back", _("Back to the meeting"), on=self.left.emit, key="Esc")
         self.back.hide()
-        self.header = PageHeader(title, "", *actions)
-        self.header.subtitle.setWordWrap(True)
-        head = Panel("surface", margins=(24, 10, 24, 10), spacing=8)
-        head.add(row((self.back, Qt.AlignmentFlag.AlignTop), (self.header, 1)))
-        self.head = head
-        self.body = column(spacing=12, margins=(24, 12, 24, 12))
-        self.setLayout(column(head, divider_line(), (self.body, 1), spacing=0))
+        self.header = PageHeader(title, export=self.export_rows if self.has_export else None, back=self.back)
+        self.header.add_actions(*actions[:-1])
+        self.header.add_main_action(*actions[-1:])
+        self.body = column(spacing=12, margins=(16, 12, 16, 12))
+        self.setLayout(column(self.header, (self.body, 1), spacing=0))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Leave the sub-view on Escape."""

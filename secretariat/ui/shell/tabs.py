@@ -12,13 +12,13 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.gc_control import freeze_loaded_objects
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_number
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.postcode_lookup import find_communes
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.filter_chips import format_counted_label
 from secretariat.ui.widgets.subtabs import SubTabs
 
 if TYPE_CHECKING:
@@ -60,7 +60,7 @@ def build_subtabs(context: UiContext, specs: Sequence[PageSpec]) -> SubTabs:
     subtabs = SubTabs([(spec.key, _(spec.label)) for spec in specs])
 
     def show_count(spec: PageSpec, count: int) -> None:
-        subtabs.set_text(spec.key, f"{_(spec.label)} · {format_number(count)}" if count else _(spec.label))
+        subtabs.set_text(spec.key, format_counted_label(_(spec.label), count or None))
 
     for spec in specs:
         if spec.count is not None:

@@ -9,10 +9,16 @@ from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QButtonGroup, QFrame, QHBoxLayout, QLayout, QMenu, QPushButton, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_number
 from secretariat.ui.icons import icon_pixmap, set_icon
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import divider_line, row, set_layout_spacing
 from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
+
+
+def format_counted_label(text: str, count: int | None) -> str:
+    """Put a count, if there is one, after the label of a filter or a tab: « Tous 4 »."""
+    return text if count is None else f"{text} {format_number(count)}"
 
 
 class Chip(QPushButton):
@@ -79,9 +85,7 @@ class Chip(QPushButton):
         return QRect(self.width() - 25, (self.height() - 14) // 2, 14, 14)
 
     def _update_text(self) -> None:
-        caption = self._value or self._label
-        if self._count is not None and not self._value:
-            caption = f"{caption} {self._count:,}".replace(",", "\u202f")
+        caption = self._value or format_counted_label(self._label, self._count)
         text = caption.replace("&", "&&")
         # The spaces leave room for the icon painted at the right.
         self.setText(text + ("     " if self._kind == "field" else ""))

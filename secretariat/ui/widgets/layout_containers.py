@@ -1,4 +1,4 @@
-"""Provide screen containers: cards, headers, toolbars, side panels and empty states."""
+"""Provide screen containers: cards, side panels and empty states."""
 
 from __future__ import annotations
 
@@ -143,53 +143,6 @@ class SidePanelSection(Panel):
         super().__init__("surface", margins=(16, 10, 16, 10), spacing=6, parent=parent)
         if title:
             self.content.addWidget(SectionTitle(title, link=link, on_link=on_link, needs=needs, icon=icon))
-
-
-class Toolbar(QFrame):
-    """Show the bar above a list: search and filters at the left, the primary action at the right."""
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self.setProperty("panel", "surface")
-        self._right_count = 0
-        self._bar = row(None, margins=(16, 0, 16, 0))
-        outer = column(spacing=0)
-        self.setLayout(outer)
-        # A bare layout is limited by the height of its shortest item; a wrapper widget fills the bar.
-        outer.addWidget(wrap_layout(self._bar), 1)
-        outer.addWidget(divider_line())
-        self.setFixedHeight(57)
-
-    def add_left(self, *widgets: QWidget | int) -> None:
-        """Append widgets to the left side of the toolbar. An integer adds spacing."""
-        for widget in widgets:
-            index = self._bar.count() - 1 - self._right_count
-            if isinstance(widget, int):
-                self._bar.insertSpacing(index, widget)
-            else:
-                self._bar.insertWidget(index, widget)
-
-    def add_right(self, *widgets: QWidget) -> None:
-        """Append widgets to the right side of the toolbar."""
-        for widget in widgets:
-            self._bar.addWidget(widget)
-            self._right_count += 1
-
-
-class PageHeader(QWidget):
-    """Show a page's title and subtitle, with its actions at the right."""
-
-    def __init__(self, title: str, subtitle: str = "", *actions: QWidget, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self.title = label(title, "title")
-        self.subtitle = label(subtitle, "small")
-        self.beside = row(self.title, None, spacing=10)
-        self.setLayout(row((column(self.beside, self.subtitle, spacing=2), 1), *actions))
-
-    def set_texts(self, title: str, subtitle: str = "") -> None:
-        """Set the title and the subtitle."""
-        self.title.setText(title)
-        self.subtitle.setText(subtitle)
 
 
 class ScrollColumn(QScrollArea):

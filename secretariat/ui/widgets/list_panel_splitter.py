@@ -19,12 +19,10 @@ class ListPanelSplitter(QWidget):
 
     layout_changed = Signal()
 
-    def __init__(
-        self, left: QWidget, right: QWidget, parent: QWidget | None = None, *, below: QWidget | None = None
-    ) -> None:
-        """Create the splitter. An overlapping panel stays under ``below``, the list's toolbar."""
+    def __init__(self, left: QWidget, right: QWidget, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self._left, self._right, self._below = left, right, below
+        self._left = left
+        self._right = right
         self._requested_width = self._width = 0
         self.list_width = self._min_panel_width = 0  # set while the panel takes the remaining width
         self._is_narrow = self._is_beside = False
@@ -127,9 +125,8 @@ class ListPanelSplitter(QWidget):
 
     def _lay_out_overlapping(self) -> None:
         width = self.width() if self.list_width else min(self._requested_width, self.width())
-        top = self._below.height() if self._below is not None else 0
-        self._right.setGeometry(self.width() - width, top, width, self.height() - top)
-        self._edge.setGeometry(self.width() - width - 1, top, 1, self.height() - top)
+        self._right.setGeometry(self.width() - width, 0, width, self.height())
+        self._edge.setGeometry(self.width() - width - 1, 0, 1, self.height())
         self._right.raise_()
         self._edge.raise_()
         self._edge.setVisible(self.is_panel_shown)

@@ -224,16 +224,16 @@ class NoticeBar(QFrame):
 
 
 class StatusFooter(QFrame):
-    """Show a list's counts and totals at the left, and its status and ``actions`` at the right."""
+    """Show a list's counts and totals at the left, and its status at the right."""
 
-    def __init__(self, *actions: QWidget) -> None:
+    def __init__(self) -> None:
         super().__init__()
         self.setProperty("panel", "surface")
         self.setFixedHeight(40)
-        self._actions, self._parts = actions, list[str]()
+        self._parts: list[str] = []
         self.left = label("", "small")
         self.right = label("", "small")
-        self.setLayout(row(self.left, None, self.right, *actions, spacing=16, margins=(16, 0, 16, 0)))
+        self.setLayout(row(self.left, None, self.right, spacing=16, margins=(16, 0, 16, 0)))
 
     def set_texts(self, *parts: str, right: str = "") -> None:
         """Show counts and totals, joined by a middle dot."""
@@ -250,11 +250,8 @@ class StatusFooter(QFrame):
         self._fit()
 
     def _fit(self) -> None:
-        """Fit the footer by hiding the actions (also in the menu), then moving figures to the tooltip."""
+        """Fit the footer by moving figures to the tooltip."""
         self.left.setText(full_text := " · ".join(self._parts))
-        needed = sum(widget.sizeHint().width() + 16 for widget in (self.left, self.right, *self._actions)) + 32
-        for widget in self._actions:
-            widget.setVisible(needed <= self.width())
         parts, available = self._parts[:], self.width() - self.right.sizeHint().width() - 48
         while self.isVisible() and len(parts) > 1 and self.left.sizeHint().width() > available:
             parts.pop()

@@ -47,14 +47,15 @@ from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     button,
     column,
-    divider_line,
     icon_button,
+    label,
     make_stack,
     with_accessible_name,
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import EmptyState, PageHeader, Panel, ScrollColumn, make_centred_panel
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -170,16 +171,18 @@ class AccountingExportView(Page):
         self._is_exporting = False
         self.period = PeriodField(self)
         self.more = icon_button("more", _("More actions"), on=self._show_more_menu)
-        self.header = PageHeader(_("Accountant’s file"), "", self.period, self.more)
-        self._head = Panel("surface", margins=(24, 10, 24, 10))
-        self._head.add(self.header)
+        self.dates = label("", "small")
+        self.header = PageHeader(_("Accountant’s file"))
+        self.header.add_filters(self.period)
+        self.header.add_note(self.dates)
+        self.header.add_actions(self.more)
         self.gaps, self.pieces = ClosingIssuesCard(), ExportDocumentsCard(self.export_rows)
         self.locking = PeriodLockCard(self.lock_period)
-        self._body = Panel("window", margins=(24, 12, 24, 12))
+        self._body = Panel("window", margins=(16, 12, 16, 12))
         self._body.add(column(self.gaps, self.pieces, self.locking, spacing=12), None)
         self.empty = EmptyState("table", "")
         self._stack = make_stack(make_centred_panel(self.empty, "window"), ScrollColumn(self._body))
-        self.setLayout(column(self._head, divider_line(), (self._stack, 1), spacing=0))
+        self.setLayout(column(self.header, (self._stack, 1), spacing=0))
         self.live = LiveQuery(self, context)
         self.period.chosen.connect(self.show_period)
         self.gaps.remedy_requested.connect(self._open_remedy)
@@ -216,7 +219,7 @@ class AccountingExportView(Page):
         accounts, self._tables = result
         self.accounts = accounts
         period_text = format_accounting_period(accounts.span)
-        self.header.subtitle.setText(
+        self.dates.setText(
             period_text if accounts.is_over else _("{span} · not over: provisional file", span=period_text)
         )
         self.period.show_accounts(accounts)
@@ -364,4 +367,4 @@ class AccountingExportView(Page):
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
-        return [self._head, self.gaps, self.pieces, self.locking]
+        return [self.header, self.gaps, self.pieces, self.locking]

@@ -51,6 +51,7 @@ class BookList(ListPage[R]):
         self.host = host
         self.service = host.context.opened.service(TransactionListService)
         super().__init__(host.context)
+        self.header.hide()  # the host has the page's header
         self.live.clear()
 
     def show_book(self) -> None:

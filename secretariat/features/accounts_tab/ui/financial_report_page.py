@@ -58,7 +58,8 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import CardPanel, ScrollColumn
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _AMOUNT_WIDTH, _SIDE_BY_SIDE_WIDTH = 118, 1200
@@ -240,7 +241,8 @@ class FinancialReportPage(Page):
         self._live = LiveQuery(self, context)
         self.years = with_accessible_name(ComboField(), _("Year"))
         self.years.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
-        self.dates, self.basis_text = ElidedLabel("", "small"), label("", "small", wrap=True)
+        self.dates = label("", "small")
+        self.basis_text = label("", "small", wrap=True)
         self.warnings = ClosingIssuesCard()
         self.comment = label("", wrap=True)
         self.comment_button = button("", "link", icon="edit", on=self.edit_comment, compact=True)
@@ -249,14 +251,14 @@ class FinancialReportPage(Page):
         self.results, self.balances = ReportTablesCard(context), ReportTablesCard(context)
         self.results.add(row(self.all_button, None), None)
         self.balances.add(12, self.basis_text, 12, self.comment, row(self.comment_button, None), None)
-        head = Panel("surface", margins=(20, 12, 16, 12))
-        excel = button("Excel", icon="table", on=self.export_rows, tip=_("Export to Excel"))
-        pdf = button("PDF", icon="file", on=self.print_rows)
-        title = label(_("Financial report"), "title")
-        head.add(row(title, self.years, (self.dates, 1), pdf, excel, self.attach_button, spacing=10))
+        self.header = PageHeader(_("Financial report"), export=self.export_rows)
+        self.header.add_filters(self.years)
+        self.header.add_note(self.dates)
+        self.header.add_actions(button("PDF", icon="file", on=self.print_rows))
+        self.header.add_main_action(self.attach_button)
         self._cards = row((self.results, 3), (self.balances, 2), spacing=16)
-        scroller = ScrollColumn(wrap_layout(column(self.warnings, self._cards, None, spacing=16, margins=(20, 16))))
-        self.setLayout(column(head, divider_line(), (scroller, 1), spacing=0))
+        scroller = ScrollColumn(wrap_layout(column(self.warnings, self._cards, None, spacing=16, margins=(16, 12))))
+        self.setLayout(column(self.header, (scroller, 1), spacing=0))
         self.attach_button.hide()
         self.warnings.hide()
         self.warnings.remedy_requested.connect(self._open_remedy)

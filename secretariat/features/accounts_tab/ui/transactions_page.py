@@ -50,7 +50,6 @@ from secretariat.ui.widgets.basic_controls import (
     button,
     clear_layout,
     column,
-    divider_line,
     label,
     make_stack,
     row,
@@ -61,6 +60,7 @@ from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 
@@ -83,8 +83,9 @@ class TransactionsPage(Page):
         self._stack = make_stack(self.transactions)
         for other in (self.receivables, self.accounts, self.categories):
             add_page(self._stack, other)
-        self.top, self.switch = self._build_top(), self._build_switch()
-        self.setLayout(column(self.top, divider_line(), self.switch, (self._stack, 1), spacing=0))
+        self.header = self._build_header()
+        self.summary = self._build_summary()
+        self.setLayout(column(self.header, self.summary, (self._stack, 1), spacing=0))
         self._show_current_list()
         service = context.opened.service(TransactionListService)
         self.live = LiveQuery(self, context, lambda _app: service.overview(), self._show_book)
@@ -96,9 +97,7 @@ class TransactionsPage(Page):
     ) -> QPushButton:
         return button(text, kind, icon=icon, on=on, needs=Permission.MONEY)
 
-    def _build_top(self) -> Panel:
-        self.balances = QWidget()
-        self._balances_layout = FlowLayout(self.balances, 8)
+    def _build_header(self) -> PageHeader:
         start = self.start_transaction
         self.income_button = self._build_button(pgettext("transaction", "Income"), partial(start, CategoryKind.INCOME))
         self.expense_button = self._build_button(
@@ -107,19 +106,24 @@ class TransactionsPage(Page):
         self.expense_button.setToolTip("Ctrl+N")
         self.transfer_button = self._build_button(pgettext("book", "Transfer"), partial(start, None), icon="")
         self.transfer_button.setToolTip(_("Cash taken to the bank, or money moved to or from savings"))
-        top = Panel("surface", margins=(16, 8, 16, 8))
-        top.add(row((self.balances, 1), self.income_button, self.expense_button, self.transfer_button))
-        return top
-
-    def _build_switch(self) -> Panel:
         # « Opérations » and « Comptes » already name the tabs above.
         names = {key: _(page.title) for key, page in self._lists.items()}
         names |= {"transactions": _("List"), "accounts": pgettext("accounts", "Balances")}
         self.choice = SegmentedControl(list(names.items()), name=_("Lists"))
-        self.cleared_balance = label("", "strong")
         self.choice.chosen.connect(self._show_current_list)
+        header = PageHeader(_("Transactions"), export=self.export_rows)
+        header.add_filters(self.choice)
+        header.add_actions(self.income_button)
+        header.add_main_action(self.expense_button)
+        return header
+
+    def _build_summary(self) -> Panel:
+        self.balances = QWidget()
+        self._balances_layout = FlowLayout(self.balances, 8)
+        self.cleared_balance = label("", "strong")
         start = self.receivables.start
         self._list_buttons = {
+            "transactions": [self.transfer_button],
             "receivables": [
                 self._build_button(_("Amount to receive"), partial(start, CategoryKind.INCOME)),
                 self._build_button(_("Amount to pay"), partial(start, CategoryKind.EXPENSE)),
@@ -131,12 +135,12 @@ class TransactionsPage(Page):
         self.notes_strip.add_action(button(_("Read"), compact=True, on=self.show_conversion_notes))
         self.opening_button = button(_("Enter the opening balances"), compact=True, on=self.ask_opening_balances)
         self.opening_strip.add_action(self.opening_button)
-        switch = Panel("window", margins=(16, 8, 16, 4))
+        summary = Panel("window", margins=(16, 8, 16, 0))
         buttons = (new_button for group in self._list_buttons.values() for new_button in group)
-        switch.add(self.notes_strip, self.opening_strip, row(self.choice, None, self.cleared_balance, *buttons))
+        summary.add(self.notes_strip, self.opening_strip, row((self.balances, 1), self.cleared_balance, *buttons))
         for strip in (self.notes_strip, self.opening_strip):
             strip.hide()
-        return switch
+        return summary
 
     @property
     def current_list(self) -> BookList[Any]:
@@ -325,7 +329,7 @@ class TransactionsPage(Page):
         self.current_list.on_escape()
 
     def focus_areas(self) -> list[QWidget]:
-        return [self.top, self.switch, self.current_list.list, self.current_list.pane.side]
+        return [self.header, self.summary, self.current_list.list, self.current_list.pane.side]
 
 
 class ConversionNotesDialog(ModalDialog):

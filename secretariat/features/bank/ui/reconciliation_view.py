@@ -73,6 +73,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Panel, ScrollColumn, make_centred_panel
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.subtabs import SubTabs
 
 _FILE_PATTERNS = "*.csv *.txt *.ofx *.qfx *.qif *.xml *.cfonb *.dat *.xlsx *.xls *.ods"
@@ -300,16 +301,24 @@ class BankView(Page):
             self.chips.add_state(key, text)
         self._bar = Panel("window", margins=(16, 8))
         self.import_button = button(
-            pgettext("verb", "Import"), "link", icon="upload", on=self.import_panel.choose_file, compact=True
+            pgettext("verb", "Import"),
+            icon="upload",
+            on=self.import_panel.choose_file,
+            tip="Ctrl+N",
+            needs=Permission.MONEY,
         )
-        self._bar_row = row(self.chips, (self._summary, 1), self.import_button)
+        self._bar_row = row(self.chips, (self._summary, 1))
         self._bar.add(self._bar_row)
         self._separator = divider_line(vertical=True)
         both = row(self.account_pane, self._separator, (self._right, 1), spacing=0)
         self._work = wrap_layout(column(self._bar, (both, 1), spacing=0))
         self._empty_page = make_centred_panel(self.empty)
         self._stack = make_stack(Panel(), self._empty_page, self._work, self.import_panel)
-        self.setLayout(column(self._stack))
+        self.header = PageHeader(_("Bank"), export=self.export_rows)
+        self.header.add_main_action(self.import_button)
+        self.header.set_actions_shown(False)
+        self.setLayout(column(self.header, (self._stack, 1), spacing=0))
+        self._stack.currentChanged.connect(self._update_header)
         self.setAcceptDrops(True)
         self._input_guard = make_debounce_timer(self, 0, lambda: None)
         self._connect()
@@ -320,7 +329,6 @@ class BankView(Page):
         bank, left = self._context.opened.service(BankService), self.account_pane
         left.table.current_changed.connect(lambda _entry: self._show_selection())
         left.table.clicked.connect(lambda _index: self._leave_list())
-        left.import_requested.connect(self.import_panel.choose_file)
         left.columns_requested.connect(self.import_panel.choose_file_and_columns)
         left.members_requested.connect(self._add_members)
         left.outstanding_requested.connect(self._show_outstanding)
@@ -387,6 +395,9 @@ class BankView(Page):
         ):
             self._has_new_lines = False
             self._add_members()
+
+    def _update_header(self) -> None:
+        self.header.set_actions_shown(self._stack.currentWidget() is self._work)
 
     def _show_main_page(self) -> None:
         self._stack.setCurrentWidget(self._work if self.detail.accounts else self._empty_page)
@@ -484,7 +495,6 @@ class BankView(Page):
         self.account_pane.setMaximumWidth(self.width() if self._is_narrow else _LEFT_PANE_WIDTH)
         self.account_pane.setVisible(self._is_listing or not self._is_narrow)
         self._right.setVisible(not self._is_listing)
-        self.import_button.setVisible(not self._is_listing)  # the account pane has its own import button
         self.certain.accept_box.setVisible(self._right.currentWidget() is self.certain and not self._is_listing)
 
     def _on_chip_chosen(self, key: str) -> None:
@@ -649,7 +659,7 @@ class BankView(Page):
     @needs(Permission.MONEY)
     def new_record(self) -> None:
         """Start importing another statement (Ctrl+N)."""
-        self.account_pane.import_button.click()
+        self.import_button.click()
 
     def on_escape(self) -> None:
         """Close any import question and discard the manual input for the selected line."""
@@ -658,4 +668,4 @@ class BankView(Page):
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
-        return [self._bar, self.account_pane, self._right] if self._work.isVisible() else [self._stack]
+        return [self.header, self._bar, self.account_pane, self._right] if self._work.isVisible() else [self._stack]

@@ -11,7 +11,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import (
     format_day_month,
     format_month_year,
@@ -79,7 +79,6 @@ class AccountPane(Panel):
     """
 
     removal_requested = Signal(object)
-    import_requested = Signal()
     columns_requested = Signal()
     members_requested = Signal()
     outstanding_requested = Signal()
@@ -92,13 +91,6 @@ class AccountPane(Panel):
         self._statement: StatementRow | None = None
         self._statements: Sequence[StatementRow] = ()
         self.title, self._subtitle = ElidedLabel("", "sub"), ElidedLabel("", "small")
-        self.import_button = button(
-            pgettext("verb", "Import"),
-            icon="upload",
-            on=self.import_requested.emit,
-            tip=_("or drop a file on the window"),
-            needs=Permission.MONEY,
-        )
         self.files = button(
             _("Files"), "link", on=self._show_files, needs=Permission.MONEY, tip=_("Remove a file imported by mistake")
         )
@@ -124,7 +116,7 @@ class AccountPane(Panel):
         self.balance = with_accessible_name(MoneyEdit(), _("Balance at the end of the statement"), width=130)
         self.balance.setPlaceholderText(_("Balance to enter"))
         self.balance.returnPressed.connect(self._on_balance_entered)
-        head = row((column(self.title, self._subtitle, spacing=0), 1), self.files, self.import_button)
+        head = row((column(self.title, self._subtitle, spacing=0), 1), self.files)
         foot = row(
             (self._status_icon, Qt.AlignmentFlag.AlignVCenter),
             (self.status_label, 1),

@@ -59,7 +59,6 @@ from secretariat.ui.widgets.basic_controls import (
     button,
     column,
     icon_button,
-    label,
     row,
     set_shown,
     with_accessible_name,
@@ -68,8 +67,9 @@ from secretariat.ui.widgets.card_figure import CardFigure
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
-from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Toolbar
+from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState
 from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar, ResultStrip
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 
 if TYPE_CHECKING:
@@ -216,9 +216,9 @@ class ChartersPage(Page):
         self.charter_selector = with_accessible_name(ComboField(), _("Text"), min_width=240, max_width=420)
         self.charter_selector.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.add_charter_button = button(_("New charter"), icon="plus", on=self.create_charter)
-        self.bar = Toolbar()
-        self.bar.add_left(label(_("Charters"), "sub"), 8, self.charter_selector)
-        self.bar.add_right(self.add_charter_button)
+        self.bar = PageHeader(_("Charters"), export=self.export_rows)
+        self.bar.add_filters(self.charter_selector)
+        self.bar.add_main_action(self.add_charter_button)
 
     def _build_list(self) -> None:
         def is_ticked(line: SignatoryLine) -> bool:

@@ -337,7 +337,7 @@ class CommitteesPage(MandatesPage):
     def _show_overview(self, overview: CommitteeOverviewData) -> None:
         self.board.show_overview(overview)
         people_count = len({mandate.person_id for detail in overview.details for mandate in detail.seats})
-        self.header.subtitle.setText(ngettext("{count} person in office", "{count} persons in office", people_count))
+        self.header.set_subtitle(ngettext("{count} person in office", "{count} persons in office", people_count))
 
     @needs(Permission.SECRETARIAT)
     def _ratify(self, mandate_id: int) -> None:

@@ -53,7 +53,8 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, fill_layout, set_layout_spacing, wrap_layout
-from secretariat.ui.widgets.layout_containers import PageHeader, ScrollColumn
+from secretariat.ui.widgets.layout_containers import ScrollColumn
+from secretariat.ui.widgets.page_header import PageHeader
 
 if TYPE_CHECKING:
     from secretariat.application.backup_manager import BackupStatus
@@ -93,7 +94,7 @@ class HomePage(Page):
         self.setProperty("panel", "window")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.context = context
-        self.header = PageHeader("", "", *self._build_header_buttons())
+        self.header = self._build_header()
         self.first_steps = FirstStepsCard()
         self.tasks, self.today = TasksCard(self), TodoCard()
         self.figures = {source.key: KeyFigureCard() for source in KEY_FIGURES.enabled(context.features)}
@@ -104,17 +105,16 @@ class HomePage(Page):
         )
         content = QWidget()
         self._columns = QBoxLayout(QBoxLayout.Direction.LeftToRight, content)
-        set_layout_spacing(self._columns, 24, 0, 24, 16, spacing=16)
+        set_layout_spacing(self._columns, 16, 12, 16, 16, spacing=16)
         fill_layout(self._columns, (column(self.first_steps, self.tasks, (self.today, 1), spacing=16), 1), self._right)
-        holder = column(self.header, margins=(24, 14, 24, 12))
         self._scroller = ScrollColumn(content)
         self._scroller.verticalScrollBar().rangeChanged.connect(self._align_right)
-        self.setLayout(column(holder, (self._scroller, 1), spacing=0))
+        self.setLayout(column(self.header, (self._scroller, 1), spacing=0))
         self._connect_signals()
         self._show_greeting(context.today())
         self._create_queries()
 
-    def _build_header_buttons(self) -> tuple[QWidget, ...]:
+    def _build_header(self) -> PageHeader:
         go = self.context.go_to
         self.payment_button = button(
             _("Payment received"), icon="euro", on=lambda: go(NewPaymentRoute()), needs=Permission.MONEY
@@ -123,7 +123,10 @@ class HomePage(Page):
             _("Event"), icon="calendar", on=lambda: go(NewEventRoute()), needs=NewEventRoute.permission
         )
         self.member_button = button(_("New member"), "primary", icon="plus", on=self.new_record)
-        return self.payment_button, self.event_button, self.member_button
+        header = PageHeader("")
+        header.add_actions(self.payment_button, self.event_button)
+        header.add_main_action(self.member_button)
+        return header
 
     def _connect_signals(self) -> None:
         self.today.chosen.connect(lambda line: self.context.go_to(line.route))
@@ -265,7 +268,7 @@ class HomePage(Page):
             return
         today = self.context.today()
         self._show_greeting(today)
-        self.header.subtitle.setText(f"{self.header.subtitle.text()} · {format_last_backup(backups, today)}")
+        self.header.set_subtitle(f"{self.header.subtitle.text()} · {format_last_backup(backups, today)}")
         self.header.subtitle.setToolTip(format_backup_status(backups))
         store, settings = self.context.app.store, self.context.settings.ui
         first_used_on = _parse_iso_date(
@@ -284,7 +287,7 @@ class HomePage(Page):
     def _align_right(self, _low: int, high: int) -> None:
         """Take the scroll bar's width from the margin, so that the cards stay aligned with the header buttons."""
         bar = self._scroller.verticalScrollBar().sizeHint().width() if high else 0
-        self._columns.setContentsMargins(24, 0, 24 - bar, 16)
+        self._columns.setContentsMargins(16, 12, 16 - bar, 16)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Stack the two columns when the page is narrow."""

@@ -86,6 +86,7 @@ from secretariat.ui.widgets.card_figure import CardFigure
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Inspector, Panel, SidePanelSection
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.stepper_and_timeline import TimelineItem, TimelineWidget
 from secretariat.ui.widgets.table_column import TableColumn
 
@@ -460,7 +461,7 @@ def _build_reminders_route(rows: Sequence[DebtRow]) -> Route:
 
 
 class DebtsCard(CardPanel):
-    """Summarise all debts.
+    """Summarise all debts, in the card and in the page's ``header``.
 
     ``write_requested`` carries the route of the letters to write; ``left_out_requested`` asks to list the debtors who
     get none.
@@ -470,10 +471,11 @@ class DebtsCard(CardPanel):
     left_out_requested = Signal()
     payment_requested = Signal()
 
-    def __init__(self) -> None:
-        super().__init__(margins=(16, 12, 16, 13), spacing=8)
+    def __init__(self, header: PageHeader) -> None:
+        super().__init__(margins=(16, 8, 16, 8), spacing=8)
         self._is_compact, self._left_out = False, 0
-        self.title, self.detail = label("", "title"), ElidedLabel("", "small")
+        self.title = header.title
+        self.detail = label("", "small")
         self.left_out_link = button("", "link", on=self.left_out_requested.emit)
         self.pay = button(_("Enter payments"), icon="euro", on=self.payment_requested.emit, needs=Permission.MONEY)
         self.notice = button(
@@ -488,11 +490,11 @@ class DebtsCard(CardPanel):
             CollectionStatus.TO_COME: BarPart(value=1, token="info_fill", text=_("Not due yet")),
         }
         self.figures = {status: CardFigure(part.text, part.token) for status, part in self._parts.items()}
+        header.add_note(self.detail)
+        header.add_actions(self.pay)
+        header.add_main_action(self.remind)
         self.add(
-            row(
-                (column(self.title, self.detail, spacing=2), 1), self.left_out_link, self.pay, self.notice, self.remind
-            ),
-            self.bar,
+            row((self.bar, 1), self.left_out_link, self.notice),
             row(*((widget, 1) for widget in self.figures.values()), spacing=16),
         )
 
@@ -567,11 +569,14 @@ _SELECTION_DELAY_MS = 80
 class DebtsView(QWidget):
     """Show the debts summary and list, with a debtor's details or payment form beside it."""
 
+    export_requested = Signal()
+
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._context, self._is_first = context, True
         self.column_context = DuesColumnContext()
-        self.card = DebtsCard()
+        self.header = PageHeader(pgettext("dues", "To collect"), export=self.export_requested.emit)
+        self.card = DebtsCard(self.header)
         chips = {
             CollectionStatus.TO_REMIND: _("To remind"),
             CollectionStatus.LEFT_OUT: pgettext("debts", "Left out"),
@@ -594,7 +599,7 @@ class DebtsView(QWidget):
         self.inspector = DebtorInspector(context, self.column_context)
         self._empty = EmptyState("euro", "")
         self._split = ListWithSidePanel(self.card, self.list, empty=self._empty, record=self.inspector)
-        self.setLayout(column(self._split, spacing=0))
+        self.setLayout(column(self.header, (self._split, 1), spacing=0))
         self._selection_timer = make_debounce_timer(self, _SELECTION_DELAY_MS, self._on_selection_settled)
         self.live = LiveQuery(self, context)
         self._extra_menus = [
@@ -645,7 +650,7 @@ class DebtsView(QWidget):
         self.column_context.currency, self.column_context.today = detail.currency, detail.on
         rows = detail.all_rows
         self.list.set_rows(rows)
-        self._split.set_empty(not rows)
+        self._set_empty(not rows)
         if not rows:
             self._show_empty_state(detail)
             return
@@ -656,6 +661,13 @@ class DebtsView(QWidget):
             if not self._split.is_narrow:
                 self._split.show_panel(SIDE_PANEL_WIDTH)
         self._update_inspector()
+
+    def _set_empty(self, is_empty: bool) -> None:
+        self._split.set_empty(is_empty)
+        self.header.set_actions_shown(not is_empty)
+        if is_empty:
+            self.header.set_texts(pgettext("dues", "To collect"))
+            self.card.detail.clear()
 
     def _show_empty_state(self, detail: DebtsDetail) -> None:
         go = self._context.go_to
@@ -689,7 +701,7 @@ class DebtsView(QWidget):
         """Replace the list with the error, so that outdated figures are not left visible."""
         self._empty.set_texts(_("The dues could not be read"), str(error))
         self._empty.set_actions([button(_("Try again"), "primary", icon="refresh", on=self.live.reload)])
-        self._split.set_empty(True)
+        self._set_empty(True)
 
     def _update_totals(self) -> None:
         rows = self.list.model.shown_rows()
@@ -837,4 +849,4 @@ class DebtsView(QWidget):
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
-        return [self.card, self.list, self._split.side]
+        return [self.header, self.card, self.list, self._split.side]

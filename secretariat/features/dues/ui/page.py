@@ -57,7 +57,9 @@ class DuesPage(Page):
     @cached_property
     def debts(self) -> DebtsView:
         """Return the view of the debtors of all years."""
-        return self._add_view("debts", DebtsView(self.context))
+        view = DebtsView(self.context)
+        view.export_requested.connect(self.export_rows)
+        return self._add_view("debts", view)
 
     def show_subtab(self, key: str, nested_view: str = "") -> None:
         """Show a sub-tab's own view, or the batch entry (``pile``) or headcounts in its place."""

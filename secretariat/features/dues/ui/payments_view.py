@@ -49,14 +49,13 @@ from secretariat.ui.widgets.basic_controls import (
     Pill,
     button,
     column,
-    fill_layout,
-    icon_button,
     label,
     row,
     with_accessible_name,
 )
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, SidePanel
+from secretariat.ui.widgets.page_header import PageHeader
 
 
 class PaymentInspector(SidePanel):
@@ -195,7 +194,6 @@ class PaymentsView(QWidget):
             hint=_("Member, amount, date, cheque"),
             name=_("Payments"),
             nothing=_("No payment matches this filter"),
-            many_chips=True,
             several=True,
         )
         self.year = with_accessible_name(ComboField(), _("Year of the payments"), width=184)
@@ -212,15 +210,12 @@ class PaymentsView(QWidget):
         self.entry_button, empty_button = make_entry_button(), make_entry_button()
         empty.set_actions([empty_button])
         restrict(Permission.MONEY, self.entry_button, empty_button, *self.inspector.edit_buttons)
-        self.list.bar.insertWidget(1, self.year)
-        fill_layout(
-            self.list.bar,
-            icon_button("download", _("Export"), on=self.export_requested.emit),
-            icon_button("printer", _("Print the list"), on=self.print_requested.emit),
-            self.entry_button,
-        )
+        self.header = PageHeader(_("Payments"), export=self.export_requested.emit)
+        self.header.add_filters(self.year)
+        self.header.add_actions(button(_("Print"), icon="printer", on=self.print_requested.emit))
+        self.header.add_main_action(self.entry_button)
         self._split = ListWithSidePanel(self.list, empty=empty, record=self.inspector)
-        self.setLayout(column(self._split, spacing=0))
+        self.setLayout(column(self.header, (self._split, 1), spacing=0))
 
     def _connect(self) -> None:
         table = self.list.table
@@ -261,6 +256,7 @@ class PaymentsView(QWidget):
         self.year.setVisible(len(years) > 1)
         self._show_rows()
         self._split.set_empty(not rows)
+        self.header.set_actions_shown(bool(rows))
 
     def _show_rows(self) -> None:
         year = self.year.value()
@@ -281,7 +277,7 @@ class PaymentsView(QWidget):
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
-        return [self.list, self._split.side]
+        return [self.header, self.list, self._split.side]
 
     def on_escape(self) -> bool:
         """Close the form, else clear the search, else close the panel; return whether Escape was used."""

@@ -38,6 +38,7 @@ from secretariat.ui.widgets.form_to_command import build_command_from_form, is_s
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _CARD_WIDTH = 720
@@ -56,7 +57,8 @@ class RatesView(QWidget):
         self._seasons: dict[int, SeasonDraft] = {}
         self._year = 0
         self._is_just_saved = False
-        self.title = label("", "title")
+        self.header = PageHeader(_("Fees"))
+        self.title = self.header.title
         self.season_choice = with_accessible_name(ComboField(), _("Season"), min_width=290)
         self.season_choice.hide()
         self.new_season = button(
@@ -70,11 +72,13 @@ class RatesView(QWidget):
         restrict(Permission.MONEY, self.prices)
         card = CardPanel(margins=(20, 16, 20, 16), spacing=12)
         card.setMaximumWidth(_CARD_WIDTH)
-        card.add(row(self.title, None, self.season_choice, self.new_season), self.prices, self.prices.strip)
+        card.add(self.prices, self.prices.strip)
         card.add(row(None, self.unsaved, self.revert, self.save_button))
         body = Panel("window", margins=(16, 12, 16, 12))
         body.add(row((card, 100), None), None)
-        self.setLayout(column(ScrollColumn(body)))
+        self.header.add_filters(self.season_choice)
+        self.header.add_main_action(self.new_season)
+        self.setLayout(column(self.header, (ScrollColumn(body), 1), spacing=0))
         self.setFocusProxy(self.prices)
         self._show_unsaved()
         self.prices.changed.connect(self._show_unsaved)

@@ -55,6 +55,7 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
 from secretariat.ui.widgets.list_panel_splitter import NARROW
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _LIST_WIDTH, _NAME_WIDTH = 200, 140
@@ -85,7 +86,7 @@ class ScaleFrame(QWidget):
         self.draft.setCheckable(True)
         self.draft.hide()
         self._group.addButton(self.draft)
-        side.add(column(self.draft, self._list, spacing=2), self.new, None)
+        side.add(column(self.draft, self._list, spacing=2), None)
         self._side = wrap_layout(row(side, divider_line(vertical=True), spacing=0))
         self.delete = icon_button(
             "trash", _("Delete the scale"), kind="danger", on=self.delete_requested.emit, needs=Permission.MONEY
@@ -105,18 +106,19 @@ class ScaleFrame(QWidget):
     def _make_bar(self) -> QWidget:
         self.choice = with_accessible_name(ComboField(), _("Scale"), width=172)
         self.choice.activated.connect(lambda index: self.chosen.emit(self._scales[index]))
-        self._add = icon_button(
-            "plus", _("New scale"), on=self.new_requested.emit, kind="secondary", needs=Permission.MONEY
-        )
         self.total = label("", "strong")
         self.left_out = label("", "small", tone="warn", wrap=True)
         self.left_out.hide()
         self._short_save = button(
             _("Save"), "primary", icon="check", on=self.save_requested.emit, needs=Permission.MONEY
         )
-        bar = Panel("surface", margins=(16, 8, 16, 8))
-        bar.add(row(self.choice, self._add, 8, (self.total, 1), self._short_save), self.left_out)
-        return wrap_layout(column(bar, divider_line(), spacing=0))
+        header = PageHeader(_("Fees"))
+        header.add_filters(self.choice)
+        header.add_note(self.total)
+        header.add_actions(self.new)
+        header.add_main_action(self._short_save)
+        self.left_out.setContentsMargins(16, 4, 16, 4)
+        return wrap_layout(column(header, self.left_out, spacing=0))
 
     @property
     def save_button(self) -> QPushButton:
@@ -185,8 +187,7 @@ class ScaleFrame(QWidget):
         super().resizeEvent(event)
         is_narrow, has_list = self.width() < NARROW, self.width() >= _MIN_WIDTH_FOR_LIST
         self._side.setVisible(has_list)
-        for widget in (self.choice, self._add):
-            widget.setVisible(not has_list)
+        self.choice.setVisible(not has_list)
         if is_narrow != self._is_narrow:
             self._is_narrow = is_narrow
             # more space for the amounts

@@ -13,17 +13,18 @@ from secretariat.features.dues.rows.season_list import SeasonList, SeasonTotals
 from secretariat.ui.widgets.basic_controls import Pill, button, icon_button, label, row
 from secretariat.ui.widgets.card_figure import CardFigure
 from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.page_header import PageHeader
 
 
 class SeasonCard(CardPanel):
-    """Show the figures of a season and the buttons that apply to it; the owner connects them."""
+    """Show the figures of a season, and put its name and usual buttons in ``header``; the owner connects them."""
 
-    def __init__(self, *, has_calls: bool) -> None:
+    def __init__(self, header: PageHeader, *, has_calls: bool) -> None:
         super().__init__(margins=(16, 10, 16, 10), spacing=6)
         self._has_calls = has_calls
         self._tally = HeadcountTally()
         self._is_last_call = False
-        self.title = label("", "title")
+        self.title = header.title
         self.closed = Pill(pgettext("campaign", "Closed"))
         self.seasons = button(_("Another year") if has_calls else _("Another season"), "quiet", icon="down")
         self.new_season = button(_("New season…"), icon="plus", needs=Permission.MONEY)
@@ -41,9 +42,13 @@ class SeasonCard(CardPanel):
         self.apart = label("", "small", wrap=True)
         self._figures = (self.asked, self.received, self.owed, self.late)
         actions = (self.new_season, self.call, self.missing, self.renewal_letter, self.send_calls, self.remind)
-        self.add(row(self.title, self.closed, self.seasons, None, *actions, self.more, spacing=8))
-        self.add(row(*self._figures, None, (self.headcounts, Qt.AlignmentFlag.AlignVCenter), spacing=32))
-        self.add(self.apart)
+        header.add_filters(self.closed, self.seasons)
+        header.add_actions(self.more, self.new_season, self.call)
+        header.add_main_action(self.send_calls, self.remind)
+        self.add(
+            row(*self._figures, None, self.renewal_letter, (self.headcounts, Qt.AlignmentFlag.AlignVCenter), spacing=32)
+        )
+        self.add(row((self.apart, 1), self.missing))
         self.late.setVisible(has_calls)
         for widget in (self.closed, self.seasons, self.headcounts, self.apart, *actions):
             widget.hide()

@@ -77,6 +77,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.page_header import PageHeader
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -97,7 +98,8 @@ class SeasonView(QWidget):
         self._year: int | None = None
         self._selected_id: int | None = None
         self.column_context = DuesColumnContext()
-        self.card = SeasonCard(has_calls=self._has_calls)
+        self.header = PageHeader(_("Dues"), export=page.export_rows)
+        self.card = SeasonCard(self.header, has_calls=self._has_calls)
         self.credit_offer = ResultStrip()
         self.enrol_with_credit = button(_("Use the credit…"), compact=True, on=self._enrol_credit_holders)
         self.credit_offer.add_action(self.enrol_with_credit)
@@ -105,7 +107,7 @@ class SeasonView(QWidget):
         self.year_actions = CampaignController(context, self)
         self._empty = EmptyState("euro", "")
         self._split = ListWithSidePanel(self.card, self.credit_offer, self.list, empty=self._empty, record=QWidget())
-        self.setLayout(column(self._split, spacing=0))
+        self.setLayout(column(self.header, (self._split, 1), spacing=0))
         self._extra_menus = [
             build(DuesView(self, context, self._show_form)) for build in DUE_MENUS.enabled(context.features)
         ]
@@ -216,6 +218,7 @@ class SeasonView(QWidget):
         self._show_what_is_used(season)
         is_empty = self._is_empty(season)
         self._split.set_empty(is_empty)
+        self.header.set_actions_shown(not is_empty)
         if is_empty:
             self._show_empty_state(season)
         elif is_first and self._has_calls:
@@ -523,7 +526,7 @@ class SeasonView(QWidget):
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
-        return [self.card, self.list, self._split.side]
+        return [self.header, self.card, self.list, self._split.side]
 
     # Menus
 
@@ -585,7 +588,7 @@ class SeasonView(QWidget):
 
     def build_more_menu(self) -> QMenu:
         """Build the menu of the season's less frequent actions."""
-        output = [(_("Print the list"), self._page.print_rows), (_("Export"), self._page.export_rows)]
+        output = [(_("Print the list"), self._page.print_rows)]
         if self._season is None:
             return _fill_menu(PlainMenu(self), output)
         extra = self._list_extra_actions(self.list.model.shown_rows())

@@ -73,7 +73,7 @@ class EventsPage(Page, ScanHandler):
         self._right = make_stack(self.panel)
         self._split = ListPanelSplitter(self.views, self._right)
         self.subtab = _CALENDAR
-        self.bar = EventsBar(has_families=has_families)
+        self.bar = EventsBar(self.export_rows, has_families=has_families)
         self.list, self.model = self.views.list, self.views.model
         self.record_actions = EventActions(context, self)
         self.live = LiveQuery(self, context)

@@ -1,8 +1,8 @@
-"""Show the toolbar of the events page: month or season, family filter and yearly count."""
+"""Fill the header of the events page: month or season, family filter and yearly count."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from datetime import date
 
 from PySide6.QtCore import QSize, Qt, Signal
@@ -20,12 +20,12 @@ from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, icon_button, label
 from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import Toolbar
+from secretariat.ui.widgets.page_header import PageHeader
 
 ALL_GROUPS = ""
 
 
-class EventsBar(Toolbar):
+class EventsBar(PageHeader):
     """Emit the user's toolbar requests for the events page to handle."""
 
     month_moved = Signal(int)
@@ -35,8 +35,8 @@ class EventsBar(Toolbar):
     repeat_requested = Signal()
     searched = Signal(str)
 
-    def __init__(self, parent: QWidget | None = None, *, has_families: bool = True) -> None:
-        super().__init__(parent)
+    def __init__(self, export: Callable[[], object], *, has_families: bool = True) -> None:
+        super().__init__(_("Events"), export=export)
         self._has_families = has_families
         self._is_searching = self._shows_list = False
         self.previous = icon_button(
@@ -64,25 +64,12 @@ class EventsBar(Toolbar):
         self.new = button(
             _("New event"), "primary", icon="plus", on=self.create_requested.emit, needs=Permission.SECRETARIAT
         )
-        self.add_left(self.previous, self.month, self.next, 4, self.today, self.span, 10, self.chips, self.family)
-        self.add_left(self.search)
-        self.repeat = icon_button(
-            "copy",
-            _("Duplicate…"),
-            on=self.repeat_requested.emit,
-            kind="secondary",
-            key="Ctrl+D",
-            needs=Permission.SECRETARIAT,
-        )
-        self.repeat_with_text = button(
-            _("Duplicate…"),
-            icon="copy",
-            on=self.repeat_requested.emit,
-            tip=self.repeat.toolTip(),
-            needs=Permission.SECRETARIAT,
-        )
-        self.repeat_with_text.hide()
-        self.add_right(self.year, self.repeat, self.repeat_with_text, self.new)
+        self.repeat = button(_("Duplicate…"), on=self.repeat_requested.emit, tip="Ctrl+D", needs=Permission.SECRETARIAT)
+        self.repeat.hide()
+        self.add_filters(self.previous, self.month, self.next, self.today, self.span)
+        self.add_filters(self.search, self.chips, self.family)
+        self.add_actions(self.year, self.repeat)
+        self.add_main_action(self.new)
         self.family.hide()
         self.chips.chosen.connect(self._on_group_chosen)
         self.search.searched.connect(self.searched)
@@ -171,20 +158,19 @@ class EventsBar(Toolbar):
         months: tuple[QWidget, ...] = (self.previous, self.month, self.next, self.today)
         if self._shows_list:
             months += (self.span,)
-        essential = (self.repeat, self.new, *((self.search,) if self._is_searching else months))
+        essential = (self.title, self.export_button, self.new, *((self.search,) if self._is_searching else months))
         space = (
             self.width()
             - sum(max(control.sizeHint().width(), control.minimumWidth()) + 8 for control in essential)
-            - 60
+            - 40
         )
         chips, year = self.chips.sizeHint().width() + 8, self.year.sizeHint().width() + 8
         has_chips = space >= chips
         spare = space - (chips if has_chips else self.family.sizeHint().width() + 8)
         if not self._has_families:
             spare = space
-        text = self.repeat_with_text.sizeHint().width() - self.repeat.sizeHint().width()
-        has_text = spare >= text
-        has_year = spare >= text + year
+        repeat = self.repeat.sizeHint().width() + 8
+        has_year = spare >= repeat + year
         visibility: dict[QWidget, bool] = {self.span: False} | dict.fromkeys(months, not self._is_searching)
         if self._shows_list and space < self.family.sizeHint().width():
             visibility[self.today] = False
@@ -192,7 +178,7 @@ class EventsBar(Toolbar):
         if not self._has_families:
             visibility |= {self.chips: False, self.family: False}
         visibility[self.year] = has_year
-        visibility |= {self.repeat: not has_text, self.repeat_with_text: has_text}
+        visibility[self.repeat] = spare >= repeat
         # Hide before showing, so that the bar never requests more width than the window has.
         for widget, is_shown in sorted(visibility.items(), key=lambda item: item[1]):
             widget.setVisible(is_shown)

@@ -45,7 +45,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page, SearchInput
-from secretariat.ui.permissions import needs, restrict
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -65,6 +65,7 @@ from secretariat.ui.widgets.inspector_items import draw_elided_text
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
@@ -157,11 +158,10 @@ def _build_export_columns() -> tuple[TableColumn, ...]:
 class GrantList(QFrame):
     """Show the searchable list of grants in three groups, with the legal thresholds exceeded."""
 
-    def __init__(self, create: Callable[[], object]) -> None:
+    def __init__(self) -> None:
         super().__init__()
         self.setProperty("panel", "surface")
         self.search = SearchField(_("Funder, action…"))
-        self.create_button = icon_button("plus", _("New grant application"), on=create, kind="secondary", key="Ctrl+N")
         self.model = RowTableModel(
             [
                 TableColumn(
@@ -190,7 +190,7 @@ class GrantList(QFrame):
         self.total, self.rules = label("", "strong", wrap=True), label("", "small", wrap=True)
         foot = Panel("surface", margins=(16, 8, 12, 10), spacing=1)
         foot.add(self.total, self.rules)
-        top = row((self.search, 1), self.create_button, margins=(12,))
+        top = row(self.search, margins=(12,))
         self.setLayout(
             row(
                 (column(top, (self._stack, 1), divider_line(), foot, spacing=0), 1),
@@ -241,7 +241,7 @@ class GrantsView(Page):
         self._selected_id: int | None = None
         self._pending_id: int | None = None
         self._is_narrow, self._is_entered = False, False
-        self.list = GrantList(self.new_record)
+        self.list = GrantList()
         self.list.setFixedWidth(theme.current().px(WIDTH))
         self.detail = wrap_layout(
             column(self._build_header(), divider_line(), (ScrollColumn(self._build_body()), 1), spacing=0)
@@ -251,8 +251,12 @@ class GrantsView(Page):
         hint = _("Track each grant from application to final payment.")
         empty = make_centred_panel(EmptyState("folder", _("No grants yet"), hint, [self.first_grant_button]), "window")
         self._stack = make_stack(wrap_layout(row(self.list, (self._right, 1), spacing=0)), empty)
-        self.setLayout(column(self._stack))
-        restrict(Permission.MONEY, self.list.create_button)
+        self.create_button = button(
+            _("New application"), icon="plus", on=self.new_record, tip="Ctrl+N", needs=Permission.MONEY
+        )
+        self.header = PageHeader(_("Grants"), export=self.export_rows)
+        self.header.add_main_action(self.create_button)
+        self.setLayout(column(self.header, (self._stack, 1), spacing=0))
         self.list.table.current_changed.connect(self._on_current_changed)
         self.list.table.activated_row.connect(self.open_selected)
         self.list.table.clicked.connect(self._enter_if_narrow)
@@ -339,6 +343,7 @@ class GrantsView(Page):
         self.back.setVisible(self._is_narrow)
         self._right.setVisible(not self._is_narrow or self._is_entered)
         self.list.setVisible(not self.is_alone)
+        self.header.setVisible(not self.is_alone)
 
     @property
     def is_alone(self) -> bool:
@@ -550,7 +555,6 @@ class GrantsView(Page):
         actions += [(_("Edit the grant"), self.edit_record)] * self._is_editable
         actions += [(self.renew_button.text(), self.repeat_record)]
         actions += [(_("Funder’s record"), partial(self.context.go_to, MemberRoute(party_id or 0)))] * bool(party_id)
-        actions.append((_("Export the list…"), self.export_rows))
         actions += [(_("Delete"), partial(self._run_on_grant, lambda service, id_: service.remove_grant(id_)))]
         self._show_menu(get_position_below(self.more), actions)
 

@@ -32,8 +32,9 @@ from secretariat.ui.widgets.basic_controls import add_page, button, column, make
 from secretariat.ui.widgets.basic_controls import row as layout_row
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, Toolbar, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
@@ -65,8 +66,8 @@ class MailPage(Page):
         self._build_bar()
         self._build_list()
         self.panel = MailingPanel(context, self.record_actions)
-        self.split = ListPanelSplitter(self._left, self.panel, below=self.bar)
-        self.setLayout(column(self.split))
+        self.split = ListPanelSplitter(self._left, self.panel)
+        self.setLayout(column(self.bar, (self.split, 1), spacing=0))
         self.live = LiveQuery(self, context, self._load_mailings, self._show)
         LiveQuery(self, context, lambda app: app.outbox.withdrawn_mailing_ids(), self.drafts_menu.sync_with_outbox)
         self._connect()
@@ -82,10 +83,10 @@ class MailPage(Page):
         ):
             self.chips.add_state(key, text)
         self.write = button(_("Write…"), "primary", icon="edit", on=self.new_record)
-        self.bar = Toolbar()
-        self.bar.add_left(self.search, 8, self.chips)
+        self.bar = PageHeader(_("Mailings"), export=self.export_rows)
         self.drafts_menu = LetterDraftsMenu(self.context)
-        self.bar.add_right(self.drafts_menu.button, self.write)
+        self.bar.add_actions(self.drafts_menu.button)
+        self.bar.add_main_action(self.write)
 
     def _build_list(self) -> None:
         self.card = SendingProgressCard(
@@ -102,11 +103,10 @@ class MailPage(Page):
         self._lists = make_stack(wrap_in_card(self.table))
         add_page(self._lists, make_centred_panel(self.empty, "window"))
         self._lists.setMinimumHeight(_MIN_LIST_HEIGHT)  # in a short window the list shrinks, not the card
-        content = Panel("window", margins=(16, 12, 16, 8), spacing=8)
-        content.add(self.card, (self._lists, 1))
-        self._left = Panel("window", margins=(0,), spacing=0)
+        content = Panel("window", margins=(16, 8, 16, 8), spacing=8)
+        content.add(layout_row(self.search, self.chips, None), self.card, (self._lists, 1))
         content.add(layout_row(self.account, None))
-        self._left.add(self.bar, (content, 1))
+        self._left = content
 
     def _connect(self) -> None:
         self.search.searched.connect(lambda _text: self.live.reload())

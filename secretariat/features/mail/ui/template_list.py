@@ -21,8 +21,9 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.basic_controls import button, column, row, set_shown
+from secretariat.ui.widgets.basic_controls import button, column, set_shown
 from secretariat.ui.widgets.layout_containers import wrap_in_card
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -60,8 +61,11 @@ class TemplateList(Page):
         )
         self.new.setToolTip(_("Creates a template from the selected letter to members, or from a blank letter"))
         self.delete = button(_("Delete this template"), "quiet", icon="trash", on=self._delete)
-        buttons = row(None, self.delete, self.new, change)
-        self.setLayout(column(buttons, (wrap_in_card(self.table), 1), spacing=12, margins=(16, 12, 16, 16)))
+        self.header = PageHeader(_("Templates"), export=self.export_rows)
+        self.header.add_actions(self.delete, change)
+        self.header.add_main_action(self.new)
+        body = column(wrap_in_card(self.table), margins=(16, 12, 16, 16))
+        self.setLayout(column(self.header, (body, 1), spacing=0))
         self._update_delete_button()
         self._live = LiveQuery(self, context, self._load_rows, self._show_rows)
 

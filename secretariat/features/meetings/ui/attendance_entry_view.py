@@ -464,7 +464,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._holders = holders
         votes = sum(line.row.votes for line in lines if _is_attending(line))
         votes_text = ngettext("{count} vote", "{count} votes", votes)
-        self.header.subtitle.setText(f"{detail.title} · {votes_text}")
+        self.header.set_subtitle(f"{detail.title} · {votes_text}")
         self.quorum_label.setText(format_quorum_count(quorum) if detail.held_on <= detail.today else "")
 
     def _filter(self, key: str) -> None:

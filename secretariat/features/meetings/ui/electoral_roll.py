@@ -114,6 +114,8 @@ def _build_columns(has_organisations: bool) -> tuple[TableColumn, ...]:
 class ElectoralRollView(MeetingSubview):
     """Show the electoral roll with its filters. « Valider la liste » freezes the roll."""
 
+    has_export = True
+
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._context, self._app = context, context.opened
         self._detail: MeetingDetail | None = None
@@ -125,10 +127,9 @@ class ElectoralRollView(MeetingSubview):
             on=self._add_newcomers,
             tip=_("Add the members who joined after the roll was frozen"),
         )
-        self.export_button = button(_("Export"), icon="download", on=self.export)
-        super().__init__(_("Electoral roll"), self.export_button, self.newcomers, self.freeze, parent=parent)
+        super().__init__(_("Electoral roll"), self.newcomers, self.freeze, parent=parent)
         self.pill = Pill()
-        self.header.beside.insertWidget(1, self.pill)
+        self.header.add_filters(self.pill)
         self.search = SearchField(_("Member, number, reason…"), widths=(120, 248))
         self.chips = ChipBar()
         self.chips.add_state("all", pgettext("roll", "All"), checked=True)
@@ -176,7 +177,7 @@ class ElectoralRollView(MeetingSubview):
         self.model.replace([_build_row(entry) for entry in roll.entries])
         self.figures.setText(format_quorum_summary(roll.quorum))
 
-    def export(self) -> None:
+    def export_rows(self) -> None:
         """Export the visible rows of the roll to a table file."""
         export_list_to_file(self._context, self, build_exportable_list(self.table))
 

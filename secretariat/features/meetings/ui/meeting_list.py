@@ -20,7 +20,7 @@ from secretariat.features.meetings.rows import MeetingRow
 from secretariat.features.meetings.ui import labels_and_status_pills
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button, make_stack, row
+from secretariat.ui.widgets.basic_controls import button, divider_line, make_stack, row
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel
@@ -175,7 +175,6 @@ class MeetingList(QFrame):
     clicked = Signal(object)
     entered = Signal(object)
     create_requested = Signal()
-    short_minutes_requested = Signal()
     edit_requested = Signal()
     menu_requested = Signal(QPoint)
 
@@ -191,17 +190,6 @@ class MeetingList(QFrame):
         self._kind: str = ""
         self._is_resetting = False
         self.search = SearchField(_("Meeting, resolution…"))
-        self.create_button = icon_button(
-            "plus",
-            _("New meeting"),
-            on=self.create_requested.emit,
-            kind="primary",
-            key="Ctrl+N",
-            needs=Permission.SECRETARIAT,
-        )
-        self.write_button = button(
-            _("New meeting notes"), icon="note", on=self.short_minutes_requested.emit, needs=Permission.SECRETARIAT
-        )
         self.chips = ChipBar()
         self.chips.add_state("all", pgettext("meetings", "All"), checked=True)
         self.chips.add_state("assembly", _("GM"))
@@ -218,12 +206,12 @@ class MeetingList(QFrame):
         self.view.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self.view.setAccessibleName(_("Meetings"))
         self.empty = EmptyState("meeting", "")
-        top = Panel("surface", margins=(12, 12, 12, 12), spacing=8)
-        top.add(row(self.search, self.create_button), self.write_button)
+        top = Panel("surface", margins=(12, 8, 12, 0))
+        top.add(self.search)
         filters = Panel("surface", margins=(12, 8, 8, 7), spacing=0)
         filters.add(row(self.chips, None))
         content = Panel("surface", margins=(0,), spacing=0)
-        content.add(top, divider_line(), filters)
+        content.add(top, filters)
         holder = Panel("surface", margins=(0,))
         holder.add(None, self.empty, None)
         self._middle = make_stack(self.view, holder)

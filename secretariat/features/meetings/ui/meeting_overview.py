@@ -53,6 +53,7 @@ from secretariat.features.meetings.ui.labels_and_status_pills import format_trun
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.icons import icon_pixmap
+from secretariat.ui.kit.master_detail_page import DetailHeading
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
@@ -68,7 +69,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.charts import Gauge, Legend
-from secretariat.ui.widgets.layout_containers import CardPanel, PageHeader, Panel, ScrollColumn, SectionTitle
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn, SectionTitle
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
 from secretariat.ui.widgets.text_list import TextList
@@ -468,8 +469,7 @@ class MeetingView(QFrame):
         self.more = icon_button(
             "more", _("Other actions"), on=lambda: self.more_requested.emit(self.more), kind="secondary"
         )
-        self.header = PageHeader("", "", self.more, self.documents_button, self.main)
-        self.header.beside.insertWidget(1, self.pill)
+        self.header = DetailHeading(self.more, self.documents_button, self.main, pill=self.pill)
         self.rail = ProgressStepper()
         self.rail.chosen.connect(self.step_requested)
         head = Panel("surface", margins=(20, 12, 20, 12), spacing=14)

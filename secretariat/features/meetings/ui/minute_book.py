@@ -112,6 +112,8 @@ def open_archived_pdf(context: UiContext, owner: QWidget, seal: SealRow) -> None
 class MinuteBookView(MeetingSubview):
     """List the sealed documents, and verify them for consistency and against documents sent out earlier."""
 
+    has_export = True
+
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._context, self._app = context, context.opened
         self.print_button = button(_("Print the minute book"), icon="printer", on=self.print_minute_book)

@@ -49,10 +49,11 @@ from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.basic_controls import make_stack, row
+from secretariat.ui.widgets.basic_controls import button, column, make_stack, row
 from secretariat.ui.widgets.file_drop import FileDropFilter
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_view import RowTableView
 
@@ -134,7 +135,12 @@ class MeetingsPage(Page, ScanHandler):
         self.editing = MeetingEditorController(self)
         self._empty = EmptyState("meeting", _("Select a meeting"), _("Its details will appear here."), has_help=False)
         self.right = make_stack(make_centred_panel(self._empty, "window"), self.view)
-        self.setLayout(row(self.list, (self.right, 1), spacing=0))
+        self.header = PageHeader(_("Meetings"), export=self.export_rows)
+        self.header.add_actions(
+            button(_("New meeting notes"), icon="note", on=self.new_short_minutes, needs=Permission.SECRETARIAT)
+        )
+        self.header.add_main_action(button(_("New meeting"), "primary", icon="plus", on=self.new_record, tip="Ctrl+N"))
+        self.setLayout(column(self.header, (row(self.list, (self.right, 1), spacing=0), 1), spacing=0))
         # Keep hidden sub-views from widening the window.
         self.right.setMinimumWidth(_MIN_DETAIL_WIDTH)
         self._list_query, self._meeting_query = (
@@ -332,7 +338,7 @@ class MeetingsPage(Page, ScanHandler):
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
         current = self.right.currentWidget()
-        return current.focus_areas() if isinstance(current, MinutesView) else [self.list, self.right]
+        return current.focus_areas() if isinstance(current, MinutesView) else [self.header, self.list, self.right]
 
     def on_escape(self) -> None:
         """Handle Escape: go from a sub-view back to the meeting, then to the list."""
@@ -458,6 +464,8 @@ class MeetingsPage(Page, ScanHandler):
         """Give the whole tab to the minutes editor, and ignore its autosaves in the other queries."""
         is_writing = isinstance(self.right.currentWidget(), MinutesView)
         self.list.setHidden(is_writing)
+        # These views bring their own header, and need the height.
+        self.header.setHidden(isinstance(self.right.currentWidget(), (MinutesView, MeetingSubview)))
         is_writing = is_writing or self._get_shown_short_minutes() is not None
         was_writing, self._is_editing_minutes = self._is_editing_minutes, is_writing
         for live in (self._list_query, self._meeting_query):
@@ -577,7 +585,6 @@ def connect_page_signals(page: MeetingsPage) -> None:
     page.list.clicked.connect(page.on_meeting_clicked)
     page.list.entered.connect(lambda _row: page.enter_meeting())
     page.list.create_requested.connect(page.new_record)
-    page.list.short_minutes_requested.connect(page.new_short_minutes)
     page.record_actions.minutes_kind_changed.connect(page.show_minutes)
     page.list.edit_requested.connect(page.edit_record)
     page.list.menu_requested.connect(page.open_menu_at)

@@ -222,7 +222,8 @@ class MembersPage(BaseMembersPage):
         self.actions_ = MemberActions(self, self.filtering, self.note_actions)
         self.footer_controller = MemberFooterController(self)
         self._build_list()
-        self.setLayout(column(self.toolbar, (self.split, 1), spacing=0))
+        self._fill_header()
+        self.setLayout(column(self.header, self.toolbar, (self.split, 1), spacing=0))
         self._record_timer = make_debounce_timer(self, _FOLLOW_MS, self.load_current_record)
         self._count_timer = make_debounce_timer(self, _COUNT_MS, self.footer_controller.update_counts)
         self._live_record = LiveQuery(self.right, context)
@@ -230,22 +231,21 @@ class MembersPage(BaseMembersPage):
         self._connect()
         self.load_members()
 
+    def _fill_header(self) -> None:
+        if not self.setting.member_kind.has_organisations:
+            self.header.add_actions(button(_("Cards…"), icon="card", on=lambda: self.go_to(PrintCardsRoute())))
+        self.header.add_actions(button(_("Import…"), icon="upload", tip="Ctrl+I", on=self.actions_.import_file))
+        self.header.add_main_action(
+            button(_("New member"), "primary", icon="plus", tip="Ctrl+N", on=self.new_record, needs=Permission.COMMON)
+        )
+
     def _build_list(self) -> None:
         self.model.set_filter("state", build_state_predicate(ALL))
         self.view.notes = lambda rows: (
             self.filtering.format_active_filters(self.toolbar.search.text().strip()),
             *format_print_summary(rows, self.setting.member_kind),
         )
-        cards = (
-            ()
-            if self.setting.member_kind.has_organisations
-            else (button(_("Cards…"), "link", icon="card", compact=True, on=lambda: self.go_to(PrintCardsRoute())),)
-        )
-        self.footer = StatusFooter(
-            *cards,
-            button(_("Import…"), "link", icon="upload", compact=True, tip="Ctrl+I", on=self.actions_.import_file),
-            button(_("Export…"), "link", icon="download", compact=True, tip="Ctrl+Shift+E", on=self.export_records),
-        )
+        self.footer = StatusFooter()
         self.bulk = BulkActionBar(self.actions_.build_bulk_bar_actions(), self.actions_.build_bulk_menu_actions())
         self.foot = ListFooterStack(self.footer, self.bulk)
         self.foot.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
@@ -267,7 +267,6 @@ class MembersPage(BaseMembersPage):
         toolbar.lists_requested.connect(filtering.add_saved_list_actions)
         toolbar.archived_requested.connect(filtering.show_archived)
         toolbar.columns_requested.connect(view.show_columns_menu)
-        toolbar.new_requested.connect(self.new_record)
         toolbar.reminders_requested.connect(self._remind_listed_members)
         toolbar.departure_requested.connect(lambda: actions.mark_as_left(view.selected_rows() or self.current_rows()))
         self.model.shown_changed.connect(self._on_visible_rows_changed)
@@ -323,7 +322,11 @@ class MembersPage(BaseMembersPage):
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
-        widgets: list[QWidget] = [self.toolbar, self.view if self.lists.currentIndex() == 0 else self.empty]
+        widgets: list[QWidget] = [
+            self.header,
+            self.toolbar,
+            self.view if self.lists.currentIndex() == 0 else self.empty,
+        ]
         if self.split.is_panel_shown:
             widgets.append(self.right)
         return widgets

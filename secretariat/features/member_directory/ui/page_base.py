@@ -10,11 +10,12 @@ from secretariat.features.member_directory.rows import MemberOverview, MemberRow
 from secretariat.features.member_directory.ui.inspector import MemberInspector
 from secretariat.features.member_directory.ui.page_data import MemberPageSettings, build_default_page_settings
 from secretariat.features.member_directory.ui.table_columns import build_member_columns
-from secretariat.features.member_directory.ui.toolbar import MembersToolbar
+from secretariat.features.member_directory.ui.toolbar import MemberFilterBar
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
@@ -28,7 +29,8 @@ class BaseMembersPage(Page):
         self.setting: MemberPageSettings = build_default_page_settings(context.member_kind)
         self.member: MemberOverview | None = None
         self._wanted_id: int | None = None
-        self.toolbar = MembersToolbar(context.member_kind)
+        self.header = PageHeader(_("Members"), export=self.export_records)
+        self.toolbar = MemberFilterBar(context.member_kind)
         self.model = RowTableModel(build_member_columns(lambda: self.setting), parent=self)
         self.view = RowTableView(self.model, lead=16, name=_("Members"), several=True)
         self.inspector = MemberInspector(self)

@@ -443,6 +443,7 @@ class MembersPageLayout(QObject):
         if is_shown == page.toolbar.isHidden():
             if not is_shown and not page.right.isAncestorOf(page.focusWidget() or page):
                 page.inspector.panel.setFocus()
+            page.header.setVisible(is_shown)
             page.toolbar.setVisible(is_shown)
             page.left.setVisible(is_shown)
 

@@ -1,4 +1,4 @@
-"""Provide the toolbar of the member list: search, filter chips, column chooser and New button."""
+"""Provide the bar above the member list: search, filter chips and column chooser."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QAction, QResizeEvent
-from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
+from PySide6.QtWidgets import QFrame, QMenu, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.member_kind import MemberKind
@@ -25,10 +25,9 @@ from secretariat.features.member_directory.member_filter_evaluation import (
 from secretariat.features.member_directory.ui.filter_definitions import STATES, FieldFilter, format_state_chip
 from secretariat.ui import theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button
+from secretariat.ui.widgets.basic_controls import button, column, divider_line, icon_button, row
 from secretariat.ui.widgets.filter_chips import Chip, ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import Toolbar
 
 _DEDICATED_CHIPS = (ACTIVITY, "departement", "college")
 _MAX_CHIP_LENGTH = 22
@@ -36,7 +35,7 @@ _MAX_CHIP_LENGTH = 22
 _HIDE_ORDER = (FORMER, "college", "departement", ACTIVITY, CANDIDATES, NOT_RENEWED)
 
 
-class MembersToolbar(Toolbar):
+class MemberFilterBar(QFrame):
     """Show the search field and the filters of the member list.
 
     ``state_chosen`` emits the key of a state chip. ``field_chosen`` emits a filter's key and value, where "" removes
@@ -50,7 +49,6 @@ class MembersToolbar(Toolbar):
     lists_requested = Signal(QMenu)
     archived_requested = Signal(bool)
     columns_requested = Signal(QWidget)
-    new_requested = Signal()
     reminders_requested = Signal()
     departure_requested = Signal()
 
@@ -92,9 +90,18 @@ class MembersToolbar(Toolbar):
             "": Chip(_("Filters"), key="", kind="field"),
         }
         self.columns = icon_button("columns", _("Choose the columns"))
-        self.new = button(_("New member"), "primary", icon="plus", tip="Ctrl+N", needs=Permission.COMMON)
-        self.add_left(self.search, 8, self.chips, self._separator, *self.fields.values())
-        self.add_right(self.columns, self.new)
+        controls = row(
+            self.search,
+            8,
+            self.chips,
+            self._separator,
+            *self.fields.values(),
+            None,
+            self.columns,
+            margins=(16, 4, 16, 4),
+        )
+        self.setProperty("panel", "surface")
+        self.setLayout(column(controls, divider_line(), spacing=0))
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self._connect()
 
@@ -109,7 +116,6 @@ class MembersToolbar(Toolbar):
         theme.current().changed.connect(self.fit)
         self.chips.chosen.connect(self.state_chosen)
         self.columns.clicked.connect(lambda _checked=False: self.columns_requested.emit(self.columns))
-        self.new.clicked.connect(lambda _checked=False: self.new_requested.emit())
         for key, chip in self.fields.items():
             chip.clicked.connect(self._build_menu_handler(key))
             chip.removed.connect(self._build_remove_handler(key))
@@ -143,11 +149,8 @@ class MembersToolbar(Toolbar):
 
     # Fitting
 
-    def sizeHint(self) -> QSize:
-        return QSize(900, 57)
-
     def minimumSizeHint(self) -> QSize:
-        return QSize(0, 57)
+        return QSize(0, super().minimumSizeHint().height())
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Fit the controls to the new width."""
@@ -186,7 +189,7 @@ class MembersToolbar(Toolbar):
         chips = sum(chip.sizeHint().width() + 8 for chip in visible_chips)
         buttons_width = sum(
             widget.sizeHint().width() + 8
-            for widget in (self.remind, self.departure, self.columns, self.new)
+            for widget in (self.remind, self.departure, self.columns)
             if widget.isVisibleTo(self)
         )
         return 32 + search_width + 16 + chips + 9 + buttons_width + 8

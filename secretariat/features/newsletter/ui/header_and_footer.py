@@ -15,9 +15,9 @@ from secretariat.features.mail.ui.shared.composer_page import FOOT_HEIGHT
 from secretariat.features.newsletter.rows import IssueDetail
 from secretariat.features.newsletter.rules import IssueState
 from secretariat.ui.widgets.basic_controls import Pill, button, column, divider_line, label, row, wrap_layout
-from secretariat.ui.widgets.layout_containers import PageHeader
+from secretariat.ui.widgets.page_header import PageHeader
 
-_HEIGHT, _WEEK = 63, timedelta(weeks=1)
+_WEEK = timedelta(weeks=1)
 
 
 def format_reader_counts(issue: IssueDetail, left_out_count: int) -> str:
@@ -38,25 +38,21 @@ def format_issue_sent_time(issue: IssueDetail) -> str:
     return _("Sent {day} at {time}", day=format_weekday(issue.sent_at.date()), time=format_time(issue.sent_at.time()))
 
 
-class NewsletterIssueHeader(QFrame):
+class NewsletterIssueHeader(PageHeader):
     """Show the issue's week, readership and status, and a preview toggle in narrow windows."""
 
     def __init__(self) -> None:
-        super().__init__()
+        super().__init__(_("Newsletter"))
         self.preview = button(_("Preview"), icon="mail")
         self.preview.setCheckable(True)
         self.status = Pill()
-        self._texts = PageHeader("", "", self.status, self.preview)
-        head = wrap_layout(column(None, self._texts, None, spacing=0, margins=(16, 0, 16, 0)))
-        head.setFixedHeight(_HEIGHT)
-        self.setLayout(column(head, divider_line(), spacing=0))
+        self.add_filters(self.status)
+        self.add_actions(self.preview)
 
     def show_issue(self, issue: IssueDetail, left_out_count: int, *, has_recipients: bool) -> None:
         """Show an issue's week, readership and status; ``left_out_count`` readers have nothing to read."""
         left_out_count = min(left_out_count, issue.reader_count) if issue.state is IssueState.DRAFT else 0
-        self._texts.set_texts(
-            _("Newsletter, week {week}", week=issue.number), format_reader_counts(issue, left_out_count)
-        )
+        self.set_texts(_("Newsletter, week {week}", week=issue.number), format_reader_counts(issue, left_out_count))
         text, tone, sign = {
             IssueState.DRAFT: (pgettext("letter", "Ready"), "ok", "done"),
             IssueState.SENT: (pgettext("letter", "Sent"), "neutral", "done"),

@@ -115,11 +115,19 @@ class NewsletterPage(BaseComposerPage):
         self._stack = make_stack(self.parts.view, make_centred_panel(self.empty))
         self.left = Panel("surface", margins=(0,), spacing=0)
         self.aside = ExcludedRecipientsPanel()
-        self.left.add(self.head, (self._stack, 1), self.aside)
+        self.left.add((self._stack, 1), self.aside)
         self._edge = divider_line(vertical=True)
         self._middle = row(self.left, self._edge, (self.message, 1), spacing=0)
-        self.setLayout(column((self._middle, 1), self.foot, self.sent_footer, spacing=0))
-        for widget in (self.left, self._edge, self.message, self.foot, self.sent_footer, self.message.options):
+        self.setLayout(column(self.head, (self._middle, 1), self.foot, self.sent_footer, spacing=0))
+        for widget in (
+            self.head,
+            self.left,
+            self._edge,
+            self.message,
+            self.foot,
+            self.sent_footer,
+            self.message.options,
+        ):
             widget.hide()  # until there is a letter to show
         self.message.set_compact(True)
         self.message.mail.card.setMaximumWidth(_CARD_WIDTH)
@@ -425,6 +433,7 @@ class NewsletterPage(BaseComposerPage):
         if holder.indexOf(self.message) < 0:
             holder.addWidget(self.message, 1)
         for part, is_shown in (
+            (self.head, True),
             (self.left, True),
             (self.head.preview, is_narrow and not is_empty),
             (self._stack, not is_preview),

@@ -34,9 +34,10 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.basic_controls import button, icon_button, make_stack, row
+from secretariat.ui.widgets.basic_controls import button, make_stack
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
@@ -60,7 +61,9 @@ class ProjectsPage(MasterDetailPage):
         self._loaded: ProjectsPageData | None = None
         self._pending_id: int | None = None
         self.search = SearchField(_("Project, leader…"))
-        self.add = icon_button("plus", _("New project"), on=self.new_record, kind="secondary", key="Ctrl+N")
+        self.add = button(_("New project"), icon="plus", on=self.new_record, tip="Ctrl+N")
+        header = PageHeader(_("Projects"), export=self.export_rows)
+        header.add_main_action(self.add)
         self.model = RowTableModel(
             (workflow_display.build_project_list_column(),),
             search=workflow_display.build_project_search_key,
@@ -70,9 +73,9 @@ class ProjectsPage(MasterDetailPage):
         self.view, self.empty = ProjectView(), EmptyState("tag", "")
         self._stack = make_stack(make_centred_panel(self.empty, "window"), self.view)
         top = Panel("surface", margins=(12,), spacing=0)
-        top.add(row(self.search, self.add))
+        top.add(self.search)
         self.rules = button(_("Grid and deadlines"), "link", on=self.edit_rules, tip=_("Label rules"))
-        self.build_layout(top, self.table, self._stack, self.rules)
+        self.build_layout(header, top, self.table, self._stack, self.rules)
         self._live = LiveQuery(self, context, _load_page_data, self._show_data)
         self.search.connect_table(self.table)
         self.model.shown_changed.connect(self._restore_selection)

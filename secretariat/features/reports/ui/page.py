@@ -8,7 +8,6 @@ from pathlib import Path
 from typing import Any
 
 from PySide6.QtCore import QEvent, Qt, QTimer
-from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QApplication, QMenu, QPushButton, QWidget
 
 from secretariat.application import Application
@@ -28,13 +27,11 @@ from secretariat.features.reports.ui.figure_cards import ReportCardGrid
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.double_click_guard import call_unless_busy
-from secretariat.ui.icons import set_icon
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import save_word_document, write_file
-from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -42,7 +39,6 @@ from secretariat.ui.widgets.basic_controls import (
     column,
     divider_line,
     icon_button,
-    label,
     row,
     with_accessible_name,
     wrap_layout,
@@ -51,8 +47,8 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.page_header import PageHeader
 
-_MIN_WIDTH_FOR_LABELS = 1120
 TEXT_VIEW, FIGURES_VIEW = "text", "figures"
 
 
@@ -64,21 +60,18 @@ def find_assembly_to_attach(detail: ReportDetail) -> ReportAssembly | None:
     return None if assembly.is_joined and report.meeting_id == assembly.id else assembly
 
 
-class ReportHeaderBar(Panel):
-    """Show the report's header; the page connects its buttons."""
+class ReportHeader(PageHeader):
+    """Fill the page header for a report. The page connects the buttons, and lays ``view_bar`` out below."""
 
-    def __init__(self) -> None:
-        super().__init__("surface", margins=(0,), spacing=0)
-        self.title, self.subtitle, self.pill = label(_("Activity report"), "title"), ElidedLabel("", "small"), Pill()
-        self._subtitle_parts: tuple[str, ...] = ()
+    def __init__(self, export: Callable[[], object]) -> None:
+        super().__init__(_("Activity report"), export=export)
+        self.pill = Pill()
         self.years = icon_button("down", _("Other years and versions"), compact=True)
         self.changed = button("", "link", icon="alert", compact=True)
         self.compared = with_accessible_name(ComboField(), _("Comparison year"))
         self.compared.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
-        self.excel, self.pdf = button("Excel", icon="table"), button("PDF", icon="file")
-        self.excel.setToolTip(_("Export to Excel"))
+        self.pdf = button("PDF", icon="file")
         self.pdf.setToolTip(_("Print the activity report or save it as a PDF"))
-        self.word = button("Word", icon="edit", tip=_("Export the activity report to edit it in Word"))
         self.views = SegmentedControl(((TEXT_VIEW, _("Text")), (FIGURES_VIEW, _("Figures"))), name=_("Activity report"))
         self.more = icon_button("more", _("Other actions"), kind="secondary")
         self.attach_button = button(
@@ -88,16 +81,14 @@ class ReportHeaderBar(Panel):
             tip=_("Attaches the PDF to the assembly and freezes the report"),
             needs=Permission.COMMON,
         )
-        titles = column(None, row(self.title, self.years, self.pill, None, spacing=6), self.subtitle, None, spacing=0)
-        bar = wrap_layout(
-            row(12, (titles, 1), self.pdf, self.word, self.more, self.attach_button, margins=(20, 0, 16, 0))
-        )
-        bar.setMinimumHeight(58)
+        self.add_filters(self.years, self.pill)
+        self.add_actions(self.more, self.pdf)
+        self.add_main_action(self.attach_button)
         hint = ElidedLabel(_("Click a figure to see its details."), "small")
-        self.figure_tools = wrap_layout(row((hint, 1), self.changed, self.compared, self.excel))
-        views = wrap_layout(row(self.views, (self.figure_tools, 1000), None, spacing=12, margins=(30, 0, 16, 8)))
-        views.setMinimumHeight(self.excel.sizeHint().height() + 8)
-        self.add(bar, views, divider_line())
+        self.figure_tools = wrap_layout(row((hint, 1), self.changed, self.compared))
+        views = row(self.views, (self.figure_tools, 1000), None, spacing=12, margins=(16, 4, 16, 4))
+        self.view_bar = Panel("surface", margins=(0,), spacing=0)
+        self.view_bar.add(views, divider_line())
         for widget in (self.changed, self.compared, self.attach_button, self.figure_tools):
             widget.hide()
 
@@ -107,8 +98,7 @@ class ReportHeaderBar(Panel):
         title = _("Activity report {year}", year=report.label)
         self.title.setText(f"{title} · v{report.number}" if len(detail.versions) > 1 else title)
         self.pill.set_state(*_get_status_pill(report))
-        self._subtitle_parts = tuple(filter(None, _build_subtitle_parts(report)))
-        self._update_subtitle()
+        self.set_subtitle(locale_formatting.join_details(*_build_subtitle_parts(report)))
         self.changed.setText(
             _("{changed} · See", changed=reports_text.format_changed_figure_count(len(detail.changed)))
         )
@@ -123,16 +113,6 @@ class ReportHeaderBar(Panel):
             else ""
         )
         self.attach_button.setVisible(assembly is not None)
-        set_prop(self.pdf, kind="secondary" if assembly else "primary")
-        set_icon(self.pdf, "file")
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        super().resizeEvent(event)
-        self._update_subtitle()
-
-    def _update_subtitle(self) -> None:
-        """Show the subtitle, reduced to the period when the header is narrow."""
-        self.subtitle.setText(" · ".join(self._subtitle_parts[: 1 if self.width() < _MIN_WIDTH_FOR_LABELS else None]))
 
 
 def _get_status_pill(report: AnnualReport) -> tuple[str, str, str]:
@@ -165,22 +145,21 @@ class ReportPage(Page):
         self.key = ""  # key of the figure shown in the drill-down panel
         self._opener: QWidget | None = None
         self._live = LiveQuery(self, context)
-        head = self.head = ReportHeaderBar()
+        self.head: ReportHeader = ReportHeader(lambda: self._open_menu(self.head.export_button, self.build_export_menu))
+        head = self.head
         self.cards = ReportCardGrid(context)
         self._scroller, self._edge = ScrollColumn(self.cards), divider_line(vertical=True)
         self._scroller.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self._body = row((self._scroller, 1), self._edge, spacing=0)
         self._figures, self.editor = wrap_layout(self._body), ReportChapterEditor(context)
-        self.setLayout(column(head, (self.editor, 1), (self._figures, 1), spacing=0))
+        self.setLayout(column(head, head.view_bar, (self.editor, 1), (self._figures, 1), spacing=0))
         self._figures.hide()
         self._edge.hide()
         for pressed, call in (
             (head.changed, lambda: self.open_drill_down(CHANGED)),
             (head.years, lambda: self._open_menu(head.years, self.build_years_menu)),
-            (head.excel, self.write_workbook),
             (head.more, lambda: self._open_menu(head.more, self.build_more_menu)),
             (head.pdf, self.show_pdf),
-            (head.word, self.write_docx),
             (head.attach_button, self.attach_to_assembly),
         ):
             pressed.clicked.connect(lambda _checked=False, pressed=pressed, call=call: call_unless_busy(pressed, call))
@@ -230,7 +209,12 @@ class ReportPage(Page):
         self.close_panel()
 
     def focus_areas(self) -> list[QWidget]:
-        return [self.head, self.cards if self.editor.isHidden() else self.editor, *([self.panel] if self.key else [])]
+        return [
+            self.head,
+            self.head.view_bar,
+            self.cards if self.editor.isHidden() else self.editor,
+            *([self.panel] if self.key else []),
+        ]
 
     def export_rows(self) -> None:
         """Export the rows of the drill-down panel if it is open, or else the whole report."""
@@ -342,6 +326,12 @@ class ReportPage(Page):
             _add_checkable_action(
                 menu, text, number == report.number, partial(self.show_year, report.year, number=number)
             )
+        return menu
+
+    def build_export_menu(self, _detail: ReportDetail) -> QMenu:
+        menu = PlainMenu(self)
+        menu.addAction(_("The report, for Word"), self.write_docx)
+        menu.addAction(_("The figures, for Excel"), self.write_workbook)
         return menu
 
     def build_more_menu(self, detail: ReportDetail) -> QMenu:

@@ -62,7 +62,10 @@ class VolunteeringPage(MandatesPage):
 
     def __init__(self, context: UiContext) -> None:
         self.hours = HoursPage(context)
-        super().__init__(context, _("Commissions and volunteering"), _KINDS, *self.hours.tools)
+        super().__init__(context, _("Commissions and volunteering"), _KINDS)
+        self.header.add_filters(self.hours.year)
+        self.header.add_actions(self.hours.rate, self.hours.documents_button)
+        self.header.add_main_action(self.hours.add)
         self.new_committee_button.setText(_("New commission or club"))
         self._service = self._app.service(VolunteeringService)
         self._hours_data: _HoursData | None = None
@@ -124,7 +127,7 @@ class VolunteeringPage(MandatesPage):
             widget.setVisible(not is_hours)
         for tool in (*self.hours.tools, self.hours.figures):
             tool.setVisible(is_hours)
-        self.header.subtitle.setText(self.hours.total if is_hours else "")
+        self.header.set_subtitle(self.hours.total if is_hours else "")
 
     def _lay_out(self) -> None:
         was_wide = self._is_wide

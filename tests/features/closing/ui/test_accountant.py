@@ -200,7 +200,7 @@ def test_a_period_that_runs_is_not_locked_and_any_two_days_are_a_period(
     view, year = shown(opened), last_year(opened).first_on.year
     view.period.activated.emit(0)
     settle(opened)
-    assert (view.locking.lock.isEnabled(), "provisoire" in view.header.subtitle.text()) == (False, True)
+    assert (view.locking.lock.isEnabled(), "provisoire" in view.dates.text()) == (False, True)
     view.period.activated.emit(view.period.count() - 1)
     hands.wait(200)
     for day in (f"10/02/{year}", f"20/03/{year}"):

@@ -220,11 +220,11 @@ def test_the_tab_counts_who_owes_whichever_part_is_shown(
     assert isinstance(page, DuesPage)
     page.show_subtab("scale")
     hands.wait(200)
-    assert opened.subtabs._tabs["debts"].text() == f"À encaisser · {len(rows)}"
+    assert opened.subtabs._tabs["debts"].text() == f"À encaisser {len(rows)}"
     for due in rows[0].dues:
         get_app(opened).dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Liquidée"))
     hands.wait(200)
-    assert opened.subtabs._tabs["debts"].text() == f"À encaisser · {len(rows) - 1}"
+    assert opened.subtabs._tabs["debts"].text() == f"À encaisser {len(rows) - 1}"
 
 
 def test_a_late_member_is_reminded_from_its_menu_in_the_list_of_members(

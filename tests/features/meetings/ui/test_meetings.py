@@ -99,13 +99,13 @@ def test_a_step_that_was_jumped_over_is_not_done(page: MeetingsPage, app: Applic
     assert steps["attend"].state == "current"
     page.view.rules.show_detail(detail)
     QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)  # the rows that were shown before
-    rules_text = " ".join(label.text() for label in page.view.rules.findChildren(type(page.view.header.title)))
+    rules_text = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
     assert "convocation" not in rules_text.lower(), "a past meeting raises no alarm"
     assert "À envoyer" not in rules_text
 
 
 def test_the_sending_limit_and_the_quorum_are_explained(page: MeetingsPage) -> None:
-    rules_text = " ".join(label.text() for label in page.view.rules.findChildren(type(page.view.header.title)))
+    rules_text = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
     assert (
         "Le délai de convocation est de quinze jours francs avant le 17 juin."
         " La date limite d’envoi est le mardi 1er juin." in rules_text

@@ -102,7 +102,7 @@ def test_the_status_is_said_in_words(page: MembersPage) -> None:
 
 
 def test_f6_goes_from_toolbar_to_list_to_panel(page: MembersPage) -> None:
-    assert page.focus_areas() == [page.toolbar, page.view, page.right]
+    assert page.focus_areas() == [page.header, page.toolbar, page.view, page.right]
 
 
 def test_the_list_says_once_that_no_dues_were_called(page: MembersPage) -> None:

@@ -32,7 +32,7 @@ from secretariat.features.member_directory.member_filter_evaluation import FORME
 from secretariat.features.member_directory.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
 from secretariat.features.member_directory.ui.filter_definitions import count_states, format_state_chip
 from secretariat.features.member_directory.ui.page import MembersPage
-from secretariat.features.member_directory.ui.toolbar import MembersToolbar
+from secretariat.features.member_directory.ui.toolbar import MemberFilterBar
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules import ENDED, Channel, State
 from secretariat.ui.theme import Theme
@@ -425,7 +425,7 @@ def test_typing_stays_quick(page: MembersPage) -> None:
 
 
 def test_the_search_names_the_register_of_the_place(qapp: QApplication) -> None:
-    bar = MembersToolbar()
+    bar = MemberFilterBar()
     bar.set_territory(Territory.CALEDONIE)
     assert bar.search.placeholderText() == bar.search.accessibleName() == "Nom, RIDET, ville…"
     bar.set_territory(Territory.METROPOLE)

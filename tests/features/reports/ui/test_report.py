@@ -141,11 +141,17 @@ def test_joined_it_is_frozen_tells_what_changed_and_is_made_again(
     assert page.cards.tiles["events"].figure.whole_text() == events
 
 
+def _export(page: ReportPage, choice: str) -> None:
+    assert page.detail is not None
+    menu = page.build_export_menu(page.detail)
+    next(action for action in menu.actions() if action.text() == choice).trigger()
+
+
 def test_its_papers_are_shown_and_those_who_never_came_are_written_to(
     opened: MainWindow, page: ReportPage, tmp_path: Path
 ) -> None:
     opened.context.ask_save = lambda *_args: tmp_path / "bilan.xlsx"
-    page.head.excel.click()
+    _export(page, "Les chiffres, pour Excel")
     page.show_pdf()
     settle(opened)
     preview_shown().reject()
@@ -198,7 +204,8 @@ def test_a_chapter_just_typed_is_in_the_word_file_with_its_photo(
     hands.type("Vue")
     page.editor.text.setFocus()
     hands.type(" !")
-    hands.click(page.head.word)
+    _export(page, "Le rapport, pour Word")
+    settle(opened)
     paragraphs = [paragraph.text for paragraph in docx.Document(str(tmp_path / "rapport.docx")).paragraphs]
     assert paragraphs[paragraphs.index("Cap") :][:4] == ["Cap", "Oui !", "", "Vue"]
     assert not [name for name in opened.context.drafts.names() if name.startswith("report:")]

@@ -147,12 +147,14 @@ class MandatesPage(MeetingSubview):
     It shows the committees of the given ``kinds``; a new one is of the first kind.
     """
 
-    def __init__(self, context: UiContext, title: str, kinds: Sequence[CommitteeKind], *tools: QWidget) -> None:
+    has_export = True
+
+    def __init__(self, context: UiContext, title: str, kinds: Sequence[CommitteeKind]) -> None:
         self.add = button(_("New mandate"), "primary", icon="plus", on=self.new_mandate)
         self.new_committee_button = button(
             _("New board or committee"), on=lambda: self._open_committee(None), needs=Permission.SECRETARIAT
         )
-        super().__init__(title, self.new_committee_button, self.add, *tools)
+        super().__init__(title, self.new_committee_button, self.add)
         self.context, self._app, self._kinds = context, context.opened, kinds
         self._loaded: MandatesData | None = None
         self._is_wide = True
