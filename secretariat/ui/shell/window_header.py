@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from PySide6.QtCore import QEvent, QObject, QSize, Qt, Signal
-from PySide6.QtGui import QPainter, QPaintEvent, QResizeEvent
+from PySide6.QtGui import QIcon, QPainter, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QButtonGroup, QFrame, QHBoxLayout, QPushButton, QWidget
 
 from secretariat.core.i18n import _
@@ -90,11 +90,10 @@ class WindowHeader(QFrame):
         fill_layout(layout, self._demonstration, 12)
         self._group = QButtonGroup(self)
         self._tabs: dict[str, QPushButton] = {}
-        for tab, (_title, icon) in TAB_LABELS_AND_ICONS.items():
+        for tab in TAB_LABELS_AND_ICONS:
             button = QPushButton()
             set_prop(button, kind="tab")
             button.setCheckable(True)
-            set_icon(button, icon, "text2", 18, on_token="accent_text")
             button.clicked.connect(lambda _checked=False, key=tab: self.tab_chosen.emit(key))
             self._group.addButton(button)
             self._tabs[tab] = button
@@ -132,8 +131,7 @@ class WindowHeader(QFrame):
         self._name.setMaximumWidth(170)
         self._year.setText(year)
         self.association.setAccessibleDescription(f"{name}, {year}")
-        widest = max(min(self._name.sizeHint().width(), 170), self._year.sizeHint().width())
-        self.association.setMinimumWidth(widest + 34)
+        self.association.setToolTip(name)
         self._is_demonstration = is_demonstration
         if is_demonstration:
             self._demonstration.set_state(_("Demonstration"), "warn")
@@ -192,18 +190,40 @@ class WindowHeader(QFrame):
         self._fit()
 
     def _fit(self) -> None:
-        """Fit the header to its width by hiding the search field, then the other tabs' labels, then all."""
+        """Give up, as needed, the search field, the tabs' icons, the association's name, then the tabs' names."""
         self.search.fit_hint()
         self._demonstration.setVisible(self._is_demonstration)
         current = [tab for tab in Tab if self._tabs[tab].isChecked()]
-        for has_search, labelled in ((True, list(Tab)), (False, list(Tab)), (False, current), (False, [])):
+        for has_search, has_icons, has_association, named_tabs in (
+            (True, True, True, list(Tab)),
+            (False, True, True, list(Tab)),
+            (False, False, True, list(Tab)),
+            (False, False, False, list(Tab)),
+            (False, True, True, current),
+            (False, True, True, []),
+        ):
             self.search.setVisible(has_search)
             self.search_icon.setVisible(not has_search)
+            self._show_association_name(has_association)
             for tab in Tab:
-                self._tabs[tab].setText(self._tabs[tab].accessibleName().replace("&", "&&") if tab in labelled else "")
+                self._label_tab(tab, has_name=tab in named_tabs, has_icon=has_icons)
             self._layout.invalidate()
             if self._layout.minimumSize().width() <= self.width():
                 return
+
+    def _show_association_name(self, is_shown: bool) -> None:
+        self._name.setVisible(is_shown)
+        self._year.setVisible(is_shown)
+        widest = max(min(self._name.sizeHint().width(), 170), self._year.sizeHint().width())
+        self.association.setFixedWidth(widest + 34 if is_shown else 28)
+
+    def _label_tab(self, tab: Tab, *, has_name: bool, has_icon: bool) -> None:
+        button = self._tabs[tab]
+        button.setText("")  # with a text, set_icon() widens the icon by a gap for which eight tabs have no room
+        button.setIcon(QIcon())
+        set_icon(button, TAB_LABELS_AND_ICONS[tab][1] if has_icon else "", "text2", 18, on_token="accent_text")
+        if has_name:
+            button.setText(button.accessibleName().replace("&", "&&"))
 
 
 def build_button_icon(name: str) -> QWidget:
