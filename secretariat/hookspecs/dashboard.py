@@ -28,20 +28,12 @@ class Urgency(enum.StrEnum):
     WEEK = "week"
 
 
-class TodoOwner(enum.StrEnum):
-    """Name the officer responsible for a to-do item."""
-
-    SECRETARY = "secretary"
-    TREASURER = "treasurer"
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TodoItem:
     """Hold one dashboard to-do item; ``verb`` labels the button that opens ``route``."""
 
     key: str
     urgency: Urgency
-    owner: TodoOwner = TodoOwner.SECRETARY
     icon: str
     tone: str
     title: str
@@ -127,10 +119,11 @@ class KeyFigure:
 
 @dataclass(frozen=True, slots=True)
 class KeyFigureSource:
-    """Declare a figure's card under a unique key."""
+    """Declare a figure's card under a unique key. ``needs_organisations`` hides it from a club."""
 
     key: str
     load: Callable[[Application, datetime], KeyFigure]
+    needs_organisations: bool = False
 
 
 TODO_ITEMS: Hook[Callable[[Application, datetime], Iterable[TodoItem]]] = Hook()

@@ -19,7 +19,7 @@ from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.ledger.routes import FinancialReportRoute, NewTransactionRoute, TransactionsRoute
 from secretariat.features.ledger.rules import CategoryKind
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
-from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, TodoOwner, Urgency
+from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PaletteCommand
 from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, SETTINGS_SECTIONS, PageSpec, SectionSpec, Tab
@@ -96,7 +96,6 @@ def _iter_conversion_todos(app: Application, _now: datetime) -> Iterator[TodoIte
         yield TodoItem(
             key="conversion_notes",
             urgency=Urgency.TODAY,
-            owner=TodoOwner.TREASURER,
             icon="bank",
             tone="warn",
             title=_("Check the conversion of your accounts"),

@@ -12,7 +12,6 @@ from secretariat.core.routes import (
 )
 from secretariat.hookspecs.dashboard import (
     TodoItem,
-    TodoOwner,
     Urgency,
 )
 
@@ -23,7 +22,6 @@ def iter_bank_todos(days: Sequence[date], today: date) -> Iterator[TodoItem]:
         yield TodoItem(
             key="bank",
             urgency=Urgency.TODAY,
-            owner=TodoOwner.TREASURER,
             icon="bank",
             tone="warn",
             title=ngettext("{count} bank line to match", "{count} bank lines to match", len(days)),

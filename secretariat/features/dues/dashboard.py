@@ -45,7 +45,6 @@ from secretariat.hookspecs.dashboard import (
     KeyFigure,
     ShareChart,
     TodoItem,
-    TodoOwner,
     Urgency,
 )
 
@@ -69,7 +68,6 @@ def iter_debt_todos(debts: DebtsDetail) -> Iterator[TodoItem]:
         yield TodoItem(
             key="newcomers",
             urgency=Urgency.WEEK,
-            owner=TodoOwner.TREASURER,
             icon="euro",
             tone="info",
             title=ngettext(
@@ -93,7 +91,6 @@ def iter_debt_todos(debts: DebtsDetail) -> Iterator[TodoItem]:
         yield TodoItem(
             key="late",
             urgency=Urgency.WEEK,
-            owner=TodoOwner.TREASURER,
             icon="clock",
             tone="neutral",
             title=ngettext(
@@ -121,7 +118,6 @@ def iter_other_debt_todos(debts: DebtsDetail, *, has_list: bool) -> Iterator[Tod
     yield TodoItem(
         key="other-debts",
         urgency=Urgency.TODAY if to_remind else Urgency.WEEK,
-        owner=TodoOwner.TREASURER,
         icon="euro",
         tone="warn" if to_remind else "neutral",
         title=_(
@@ -142,7 +138,6 @@ def _build_letters_todo(
     return TodoItem(
         key=key,
         urgency=Urgency.URGENT,
-        owner=TodoOwner.TREASURER,
         icon="alert",
         tone="bad",
         title=title,
@@ -189,7 +184,6 @@ def _iter_season_todos(app: Application, detail: CampaignDetail, today: date) ->
             yield TodoItem(
                 key="season",
                 urgency=Urgency.WEEK,
-                owner=TodoOwner.TREASURER,
                 icon="euro",
                 tone="info",
                 title=title,
@@ -208,7 +202,6 @@ def _iter_renewal_todos(app: Application) -> Iterator[TodoItem]:
         yield TodoItem(
             key="renewals",
             urgency=Urgency.WEEK,
-            owner=TodoOwner.TREASURER,
             icon="people",
             tone="info",
             title=_format_renewal_count(totals),
@@ -233,7 +226,6 @@ def iter_call_todos(
         yield TodoItem(
             key="calls",
             urgency=Urgency.TODAY,
-            owner=TodoOwner.TREASURER,
             icon="send",
             tone="warn",
             title=title,
@@ -245,7 +237,6 @@ def iter_call_todos(
         yield TodoItem(
             key="uncalled",
             urgency=Urgency.WEEK,
-            owner=TodoOwner.TREASURER,
             icon="user",
             tone="info",
             title=ngettext("{count} due not requested yet", "{count} dues not requested yet", detail.uncalled_count),
@@ -259,7 +250,6 @@ def iter_call_todos(
         yield TodoItem(
             key="call",
             urgency=Urgency.TODAY,
-            owner=TodoOwner.TREASURER,
             icon="euro",
             tone="warn",
             title=_("Request the {year} dues", year=period.label),
@@ -274,7 +264,6 @@ def iter_call_todos(
         yield TodoItem(
             key="call-next",
             urgency=Urgency.WEEK,
-            owner=TodoOwner.TREASURER,
             icon="euro",
             tone="info",
             title=_("Prepare next year’s dues"),
@@ -328,7 +317,6 @@ def _iter_headcount_todos(
     yield TodoItem(
         key="headcounts",
         urgency=Urgency.TODAY if to_correct.count else Urgency.WEEK,
-        owner=TodoOwner.TREASURER,
         icon="people",
         tone="info",
         title=title,
@@ -348,7 +336,6 @@ def iter_newcomer_call_todos(app: Application) -> Iterator[TodoItem]:
         yield TodoItem(
             key=f"newcomer-calls-{year}",
             urgency=Urgency.WEEK,
-            owner=TodoOwner.TREASURER,
             icon="send",
             tone="info",
             title=ngettext("{count} dues request to send", "{count} dues requests to send", len(party_ids)),
@@ -364,7 +351,6 @@ def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[Todo
         yield TodoItem(
             key="cheques",
             urgency=Urgency.TODAY if (today - waiting.since).days >= 7 else Urgency.WEEK,
-            owner=TodoOwner.TREASURER,
             icon="cheque",
             tone="warn",
             title=ngettext("{count} cheque to deposit", "{count} cheques to deposit", len(waiting.ids)),
@@ -378,7 +364,6 @@ def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[Todo
             yield TodoItem(
                 key=f"kept:{cheque.id}",
                 urgency=Urgency.TODAY if cheque.until <= today else Urgency.WEEK,
-                owner=TodoOwner.TREASURER,
                 icon="clock",
                 tone="warn" if cheque.spare else "info",
                 title=_("Deferred cheque from {name}", name=cheque.name),

@@ -22,7 +22,6 @@ from secretariat.hookspecs.dashboard import (
     KeyFigure,
     MonthChart,
     TodoItem,
-    TodoOwner,
     UpcomingDate,
     Urgency,
 )
@@ -77,7 +76,6 @@ def iter_refund_todos(refunds_due: Iterable[RegistrationBalanceRow], today: date
         yield TodoItem(
             key=f"refund:{event_id}",
             urgency=Urgency.TODAY,
-            owner=TodoOwner.TREASURER,
             icon="euro",
             tone="warn",
             title=_("Refund {amount}: {title}", amount=amount, title=registrations[0].title),

@@ -169,7 +169,7 @@ def _load_events_figure(app: Application, now: datetime) -> KeyFigure:
     return build_events_figure(app.events.year_rows(year.year), now.date(), year)
 
 
-KEY_FIGURES.add(FEATURE, KeyFigureSource("events", _load_events_figure), order=30)
+KEY_FIGURES.add(FEATURE, KeyFigureSource("events", _load_events_figure, needs_organisations=True), order=30)
 
 
 @DEBTOR_EMAILS.implement(FEATURE)

@@ -17,7 +17,7 @@ from secretariat.features.gifts.queries import load_declaration, load_receipt_ro
 from secretariat.features.gifts.routes import TaxReceiptsRoute
 from secretariat.features.gifts.rows import GiftDeclaration, TaxReceiptRow
 from secretariat.features.member_directory.rows import MemberTimelineEntry, MemberTimelineTopic
-from secretariat.hookspecs.dashboard import TodoItem, TodoOwner, Urgency
+from secretariat.hookspecs.dashboard import TodoItem, Urgency
 from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup
 
 _NOTICE = timedelta(days=60)
@@ -56,7 +56,6 @@ def iter_todo_items(session: Session, today: date) -> Iterator[TodoItem]:
         yield TodoItem(
             key=f"tax-receipt:{row.id}",
             urgency=Urgency.TODAY,
-            owner=TodoOwner.TREASURER,
             icon="alert",
             tone="warn",
             title=_("Cancel the tax receipt {number}", number=row.number),
@@ -71,7 +70,6 @@ def iter_todo_items(session: Session, today: date) -> Iterator[TodoItem]:
         yield TodoItem(
             key="gift-declaration",
             urgency=Urgency.URGENT if today > last.deadline else Urgency.WEEK,
-            owner=TodoOwner.TREASURER,
             icon="euro",
             tone="warn",
             title=_("Declare the gifts of {year} to the tax office", year=last.period.label),

@@ -15,7 +15,6 @@ from secretariat.features.grants.rows import GrantDeadline
 from secretariat.features.grants.rules import DOSSIER_STEPS, NEAR_DAYS, GrantStepKind
 from secretariat.hookspecs.dashboard import (
     TodoItem,
-    TodoOwner,
     Urgency,
 )
 
@@ -33,7 +32,6 @@ def iter_grant_todos(deadlines: Iterable[GrantDeadline], today: date) -> Iterato
         )
         yield TodoItem(
             key=f"subsidy:{row.id}:{deadline.kind}:{deadline.due_on}",
-            owner=TodoOwner.TREASURER,
             icon="folder",
             urgency=Urgency.URGENT if is_association_step and deadline.days_left <= _URGENT_DAYS else Urgency.WEEK,
             tone="bad" if is_red else "warn",

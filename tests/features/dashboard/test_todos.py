@@ -46,7 +46,7 @@ from secretariat.features.newsletter.dashboard import iter_newsletter_todos
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.rows import IssueDetail
 from secretariat.features.newsletter.rules import IssueState
-from secretariat.hookspecs.dashboard import MonthChart, TodoItem, TodoOwner, Urgency
+from secretariat.hookspecs.dashboard import MonthChart, TodoItem, Urgency
 
 TODAY = date(2027, 6, 1)
 NOON = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
@@ -207,7 +207,6 @@ def test_late_dues_are_urgent_and_on_the_treasurers_desk() -> None:
     """DUES-03: who owes what, every year together; those of before stay when another year is called."""
     (line,) = _list_debt_todos(*[_debt(2026, 600, 30)] * 8, *[_debt(2025, 500, 400)] * 6)
     assert line.urgency is Urgency.URGENT
-    assert line.owner is TodoOwner.TREASURER
     assert line.title == "14 adhérents en retard à relancer"
     assert "7\u202f800,00\u00a0€" in line.detail
     assert "2025, 2026" in line.detail

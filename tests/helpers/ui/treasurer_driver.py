@@ -23,6 +23,23 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 READ_MS = 600  # time that a user needs to read a screen
 _CLOCK_POLL_MS = 3_500  # the window looks at the clock every three seconds
 
+_MONEY_TODOS = (
+    "bank",
+    "call",
+    "cheques",
+    "headcounts",
+    "kept",
+    "late",
+    "newcomer",
+    "other-debts",
+    "refund",
+    "renewals",
+    "season",
+    "subsidy",
+    "uncalled",
+    "notice",
+)
+
 
 def morning(day: date) -> datetime:
     return datetime.combine(day, time(10), ZoneInfo("Europe/Paris"))
@@ -181,7 +198,7 @@ class Treasurer:
         page = self.home()
         card = page.figures["dues"]
         summary = f"{texts(card.title, card.figure, card.sentence)} · {card.legend.accessibleName()}"
-        lines = (line for line in page.today.visible_items() if line.owner == "treasurer")
+        lines = (line for line in page.today.visible_items() if line.key.startswith(_MONEY_TODOS))
         tasks = (f"{line.title} · {line.detail}" for line in lines if line.key != "calls")
         return [simplify_amounts(text) for text in (summary, *tasks)]
 

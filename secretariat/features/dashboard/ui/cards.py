@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Sequence
 from datetime import date, tzinfo
 from typing import Any
 
@@ -17,16 +17,15 @@ from secretariat.hookspecs.dashboard import (
     MonthChart,
     ShareChart,
     TodoItem,
-    TodoOwner,
     TrendChart,
     UpcomingDate,
     Urgency,
 )
+from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
-    Pill,
     ThemedIcon,
     button,
     clear_layout,
@@ -42,8 +41,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.charts import KeyFigureButton, Legend, MiniBars, Sparkline, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, SectionTitle
+from secretariat.ui.widgets.layout_containers import Panel, SectionTitle
 from secretariat.ui.widgets.row_button import RowButton
 
 _GROUPS = ((Urgency.URGENT, N_("Urgent")), (Urgency.TODAY, N_("Today")), (Urgency.WEEK, N_("This week")))
@@ -51,31 +49,16 @@ ROW_HEIGHT = 50
 GROUP_HEIGHT = 29
 
 
-class TodoCard(Panel):
-    """Show « À faire aujourd’hui ». ``chosen`` emits the item whose button was pressed."""
+class TodoList(QWidget):
+    """List what the program found to do, by urgency. ``chosen`` emits the item whose button was pressed."""
 
     chosen = Signal(object)
 
     def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__("card", margins=(1,), spacing=0, parent=parent)
+        super().__init__(parent)
         self._lines: tuple[TodoItem, ...] = ()
-        self.count = Pill("", "accent", small=True)
-        self.owner_filter = SegmentedControl(
-            [("all", _("All")), (TodoOwner.SECRETARY, _("Secretary")), (TodoOwner.TREASURER, _("Treasurer"))],
-            name=_("Tasks to show"),
-        )
-        self.owner_filter.chosen.connect(lambda _key: self._rebuild())
-        head = row(label(_("To do today"), "sub"), self.count, None, self.owner_filter)
-        set_layout_spacing(head, 16, 9, 12, 9, spacing=8)
-        self.add(head, divider_line())
-        self._list = QWidget()
         self._rows = column(spacing=0)
-        self._list.setLayout(self._rows)
-        self.empty = EmptyState(
-            "check", _("Nothing to do for now"), _("Your next tasks will appear here."), tone="ok", has_help=False
-        )
-        self.add(self._list, self.empty, None)
-        self.empty.hide()
+        self.setLayout(self._rows)
 
     def show_items(self, lines: Sequence[TodoItem]) -> None:
         """Replace the to-do items, keeping the focus on the same item."""
@@ -85,19 +68,14 @@ class TodoCard(Panel):
         self._rebuild()
 
     def visible_items(self) -> tuple[TodoItem, ...]:
-        """Return the to-do items that pass the secretary or treasurer filter."""
-        owner = self.owner_filter.current()
-        return tuple(item for item in self._lines if owner in ("all", item.owner))
+        return self._lines
 
     def _rebuild(self) -> None:
-        focused_key = next((r.line.key for r in self._list.findChildren(TodoRow) if r.action_button.hasFocus()), "")
+        focused_key = next((r.line.key for r in self.findChildren(TodoRow) if r.action_button.hasFocus()), "")
         clear_layout(self._rows)
-        lines = self.visible_items()
-        self.count.set_state(str(len(lines)) if lines else "", "accent")
-        self.empty.setVisible(not lines)
         is_first = True
         for urgency, title in _GROUPS:
-            group = [item for item in lines if item.urgency is urgency]
+            group = [item for item in self._lines if item.urgency is urgency]
             if group:
                 self._rows.addWidget(_build_group_header(_(title), len(group)))
             for index, item in enumerate(group):
@@ -192,13 +170,14 @@ class KeyFigureCard(KeyFigureButton):
             self.opened.emit(self.shown.route)
 
 
-def build_figure_grid(cards: Iterable[KeyFigureCard]) -> QWidget:
-    """Lay out the figure cards in two equal columns."""
+def build_figure_grid(cards: Collection[KeyFigureCard]) -> QWidget:
+    """Lay out the figure cards in two equal columns. A card alone on the last row takes both."""
     panel = QWidget()
     grid = QGridLayout(panel)
     set_layout_spacing(grid, spacing=16)
     for index, card in enumerate(cards):
-        grid.addWidget(card, index // 2, index % 2)
+        is_alone = index == len(cards) - 1 and index % 2 == 0
+        grid.addWidget(card, index // 2, index % 2, 1, 2 if is_alone else 1)
         grid.setColumnStretch(index % 2, 1)
         grid.setRowMinimumHeight(index // 2, card.sizeHint().height())
     return panel
@@ -236,12 +215,12 @@ class UpcomingDateRow(RowButton):
         self.setAccessibleName(
             f"{locale_formatting.format_long_date(upcoming.on)}, {upcoming.title}, {upcoming.detail}"
         )
-        day = label(str(upcoming.on.day), "strong")
+        day = label(locale_formatting.format_short_day_month(upcoming.on), "strong")
         name = label(f"{locale_formatting.format_weekday(upcoming.on)[:3]}.", "small")
         for date_label in (day, name):
             date_label.setAlignment(Qt.AlignmentFlag.AlignHCenter)
         when = QWidget()
-        when.setFixedWidth(38)
+        when.setFixedWidth(theme.current().px(66))
         when.setLayout(column(None, day, name, None, spacing=0))
         mark = QFrame()
         mark.setProperty("mark", upcoming.tone)

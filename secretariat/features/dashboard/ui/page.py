@@ -1,4 +1,4 @@
-"""Show the dashboard: today's to-do list, four key figures, upcoming dates and latest changes."""
+"""Show the dashboard: the to-do list, key figures, upcoming dates and latest changes."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from secretariat.features.dashboard.todos import build_backup_step, iter_backup_
 from secretariat.features.dashboard.ui.cards import (
     KeyFigureCard,
     RecentChangesCard,
-    TodoCard,
+    TodoList,
     UpcomingDatesCard,
     build_figure_grid,
 )
@@ -96,8 +96,14 @@ class HomePage(Page):
         self.context = context
         self.header = self._build_header()
         self.first_steps = FirstStepsCard()
-        self.tasks, self.today = TasksCard(self), TodoCard()
-        self.figures = {source.key: KeyFigureCard() for source in KEY_FIGURES.enabled(context.features)}
+        self.today = TodoList()
+        self.tasks = TasksCard(self, self.today)
+        self._figure_sources = [
+            source
+            for source in KEY_FIGURES.enabled(context.features)
+            if context.member_kind.has_organisations or not source.needs_organisations
+        ]
+        self.figures = {source.key: KeyFigureCard() for source in self._figure_sources}
         self.dates = UpcomingDatesCard()
         self.changes = RecentChangesCard()
         self._right = wrap_layout(
@@ -106,7 +112,7 @@ class HomePage(Page):
         content = QWidget()
         self._columns = QBoxLayout(QBoxLayout.Direction.LeftToRight, content)
         set_layout_spacing(self._columns, 16, 12, 16, 16, spacing=16)
-        fill_layout(self._columns, (column(self.first_steps, self.tasks, (self.today, 1), spacing=16), 1), self._right)
+        fill_layout(self._columns, (column(self.first_steps, (self.tasks, 1), spacing=16), 1), self._right)
         self._scroller = ScrollColumn(content)
         self._scroller.verticalScrollBar().rangeChanged.connect(self._align_right)
         self.setLayout(column(self.header, (self._scroller, 1), spacing=0))
@@ -173,7 +179,7 @@ class HomePage(Page):
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
         steps = [self.first_steps] if self.first_steps.steps else []
-        return [self.header, *steps, self.tasks, self.today, self._right]
+        return [self.header, *steps, self.tasks, self._right]
 
     # Loading and display
 
@@ -188,13 +194,13 @@ class HomePage(Page):
             if self._are_first_steps_wanted()
             else None
         )
-        for source in KEY_FIGURES.enabled(features):
+        for source in self._figure_sources:
             self._add_query(source.load, self.figures[source.key].show_figure)
         dates = _Collector[UpcomingDate](lambda entries: self.dates.show_dates(select_nearest_dates(entries)))
         for load_dates in UPCOMING_DATES.enabled(features):
             self._add_source(dates, load_dates)
         self._add_query(lambda app, _now: app.history(limit=_CHANGE_COUNT), self._show_changes)
-        self._todos = _Collector[TodoItem](lambda items: self.today.show_items(sort_todos(items)))
+        self._todos = _Collector[TodoItem](self._show_todos)
         for load_todos in TODO_ITEMS.enabled(features):
             self._add_source(self._todos, load_todos)
         self._backup_query = self._add_query(lambda app, _now: app.backup_manager.status(), self._show_backup_status)
@@ -249,6 +255,10 @@ class HomePage(Page):
             settings = self.context.settings
             settings.ui[_STEPS_HIDDEN_KEY] = [*settings.ui.get(_STEPS_HIDDEN_KEY, ()), self.context.opened.store.target]
             settings.save()
+
+    def _show_todos(self, items: list[TodoItem]) -> None:
+        self.today.show_items(sort_todos(items))
+        self.tasks.set_reminder_count(len(self.today.visible_items()))
 
     def _show_changes(self, changes: Sequence[Any]) -> None:
         self.changes.show_changes(changes, self.context.zone, self.context.today())

@@ -128,10 +128,16 @@ def _page_text(page: HomePage) -> str:
     return " ".join(child.accessibleName() for child in page.changes.findChildren(QWidget))
 
 
-def test_the_treasurers_desk_shows_only_its_lines(opened: MainWindow) -> None:
+def test_tasks_and_reminders_make_one_list(opened: MainWindow) -> None:
     page = _home(opened)
-    page.today.owner_filter.choose("treasurer")
-    assert all(line.owner.value == "treasurer" for line in page.today.visible_items())
+    card = page.tasks
+    reminders = [row for row in card.findChildren(TodoRow) if row.isVisible()]
+    assert reminders
+    assert card.list.lines()
+    assert card.count.text == str(len(card.list.lines()) + len(reminders))
+    card.scope.set_value("done")
+    settle(opened)
+    assert not page.today.isVisible()
 
 
 @pytest.mark.parametrize(

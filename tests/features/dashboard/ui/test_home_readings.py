@@ -13,7 +13,7 @@ import pytest
 
 from secretariat.core.routes import MembersRoute
 from secretariat.features.bank.demo import import_sample_statement
-from secretariat.features.dashboard.ui.cards import TodoCard
+from secretariat.features.dashboard.ui.cards import TodoList
 from secretariat.features.dues.service import DuesService
 from secretariat.features.events.service import EventsService
 from secretariat.features.meetings.planning.service import MeetingPlanningService
@@ -29,7 +29,7 @@ WATCHED = {
     "plans": MeetingPlanningService,
     "debts_detail": DuesService,
     "reminders": PrivacyService,
-    "show_items": TodoCard,
+    "show_items": TodoList,
 }
 
 
@@ -84,7 +84,7 @@ def test_leaving_the_page_drops_the_readings_that_have_not_begun(
 def test_a_feature_that_is_off_gives_no_todo(opened: MainWindow) -> None:
     def list_keys() -> list[str]:
         settle(opened)
-        (card,) = (card for card in opened.findChildren(TodoCard) if card.isVisible())
+        (card,) = (card for card in opened.findChildren(TodoList) if card.isVisible())
         return [item.key for item in card.visible_items()]
 
     app = opened.context.opened

@@ -28,7 +28,7 @@ def test_all_tasks_are_grouped_by_objective_or_by_term(opened: MainWindow) -> No
     assert not dialog.form.fields["progress"].control.visibleRegion().isEmpty()
     dialog.reject()
     card.grouping.set_value("term")
-    card.scope.choose("done")
+    card.scope.set_value("done")
     settle(opened)
     group, without_term = card.groups()
     assert [line.task.text for line in without_term.list.lines()] == ["Rédiger la charte des clubs"]

@@ -23,11 +23,20 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop
-from secretariat.ui.widgets.basic_controls import Pill, button, column, icon_button, label, row, with_accessible_name
+from secretariat.ui.widgets.basic_controls import (
+    Pill,
+    button,
+    column,
+    divider_line,
+    icon_button,
+    label,
+    row,
+    with_accessible_name,
+    wrap_layout,
+)
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel
 from secretariat.ui.widgets.row_button import RowButton
 
 if TYPE_CHECKING:
@@ -276,17 +285,21 @@ class TaskGroupView(QWidget):
 
 
 class TasksCard(Panel):
-    """Show « Mes tâches » on the dashboard. The card loads its own data."""
+    """Show « À faire » on the dashboard: the tasks, which the card loads, then the program's ``reminders``."""
 
-    def __init__(self, page: Page) -> None:
-        super().__init__("card", margins=(16, 8, 12, 8), spacing=4)
+    def __init__(self, page: Page, reminders: QWidget) -> None:
+        super().__init__("card", margins=(1,), spacing=0)
+        self._reminders = reminders
+        self._reminder_count: int | None = None  # None until they are read
+        self._task_count = 0
         self._page = page
         self._group_views: dict[tuple[str, int | None], TaskGroupView] = {}
-        self.title = label(_("My tasks"), "sub")
-        self.count, self.empty_label = Pill("", "accent", small=True), label("", "small")
-        self.scope = SegmentedControl(
-            [("mine", _("Mine")), ("all", _("Everybody’s")), ("done", _("Closed tasks"))], name=_("Tasks to show")
-        )
+        self.title = label(_("To do"), "sub")
+        self.count = Pill("", "accent", small=True)
+        self.empty = EmptyState("check", "", tone="ok", has_help=False)
+        self.empty.hide()
+        scopes = [("mine", _("Mine")), ("all", _("Everybody’s")), ("done", _("Closed tasks"))]
+        self.scope = with_accessible_name(ComboField(scopes), _("Tasks to show"), width=150)
         groupings = [("", _("By due date")), ("objective", _("By objective")), ("term", _("By term"))]
         self.grouping = with_accessible_name(ComboField(groupings), _("Grouping of the tasks"), width=150)
         self.new = button(
@@ -299,21 +312,18 @@ class TasksCard(Panel):
         )
         self.list = TaskList(page, most=_SHOWN_IN_LIST, names_party=True)
         self._groups_layout = column(spacing=0)
-        self.add(
-            row(self.title, self.count, self.empty_label, None, self.scope, self.new),
-            row(self.grouping, None),
-            self.list,
-            self._groups_layout,
-        )
+        self._task_area = wrap_layout(column(self.list, self._groups_layout, spacing=0, margins=(16, 6)))
+        head = row(self.title, self.count, None, self.grouping, self.scope, self.new, margins=(16, 8, 12, 8))
+        self.add(head, divider_line(), self._task_area, reminders, self.empty, None)
         self.grouping.hide()
         self._scope_key = "mine"  # read by the worker thread, which must not touch widgets
         self._live = LiveQuery(self, page.context, self._load, self._show)
-        self.scope.chosen.connect(self._on_view_changed)
+        self.scope.currentIndexChanged.connect(self._on_view_changed)
         self.grouping.currentIndexChanged.connect(self._on_view_changed)
 
     def expand(self, scope: str, grouping: str = "") -> None:
         """Show all the tasks of a scope ("mine", "all" or "done"), grouped by "objective" or "term" if given."""
-        self.scope.choose(scope)
+        self.scope.set_value(scope)
         self.grouping.set_value(grouping)
         self.new.setFocus()
         self._live.call_when_loaded(lambda: self.list.show_all(first=0))
@@ -324,7 +334,7 @@ class TasksCard(Panel):
         return sorted(views, key=self._groups_layout.indexOf)
 
     def _on_view_changed(self) -> None:
-        self._scope_key = self.scope.current()
+        self._scope_key = self.scope.value()
         self.list.reset(is_expanded=self._scope_key == "all")
         for view in self._group_views.values():
             view.list.reset()
@@ -346,13 +356,30 @@ class TasksCard(Panel):
         is_mine = self._scope_key == "mine"
         can_group = not is_mine and (bool(objectives) or any(task.term for task in tasks))
         groups = _group_tasks(tasks, objectives, self.grouping.value()) if can_group else []
-        self.title.setText(_("My tasks") if is_mine else _("Tasks"))
-        self.count.set_state(str(len(tasks)) if tasks else "", "accent")
-        self.empty_label.setText("" if tasks else _("No task."))
         self.grouping.setVisible(can_group)
         self.list.set_tasks(() if groups else tasks)
         self.list.setVisible(not groups and bool(self.list.lines()))
         self._show_groups(groups)
+        self._task_area.setVisible(bool(groups or self.list.lines()))
+        self._task_count = len(tasks)
+        self._update_summary()
+
+    def set_reminder_count(self, count: int) -> None:
+        self._reminder_count = count
+        self._update_summary()
+
+    def _update_summary(self) -> None:
+        count = self._task_count
+        if self._scope_key == "done":
+            self.title.setText(_("Tasks"))
+            self.empty.set_texts(_("No task."), "")
+        else:
+            count += self._reminder_count or 0
+            self.title.setText(_("To do"))
+            self.empty.set_texts(_("Nothing to do for now"), _("Your next tasks will appear here."))
+        self._reminders.setHidden(self._scope_key == "done")
+        self.count.set_state(str(count) if count else "", "accent")
+        self.empty.setVisible(not count and self._reminder_count is not None)
 
     def _show_groups(self, groups: list[_Group]) -> None:
         groups_by_key = {(group.title, group.objective.id if group.objective else None): group for group in groups}
