@@ -66,7 +66,7 @@ def a_candidate(window: MainWindow, hands: SimulatedUser) -> QWidget:
     dialog = find_open_form(window).window()
     assert isinstance(dialog, ElectionSetupDialog)
     hands.type("Zoé Quelconque", into=dialog.person)
-    hands.click(dialog.add)
+    hands.press("Down", "Return")
     return dialog.person
 
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from datetime import date
 
 from secretariat.core.errors import UserError, ValidationError
@@ -90,6 +91,7 @@ class NameOfficers:
     """
 
     officers: tuple[tuple[MandateFunction, int | str], ...]
+    organisation_ids: Mapping[int, int | None] = field(default_factory=dict)  # whom each person id represents
     body_id: int | None = None  # another committee than the bureau
     kind: CommitteeKind = CommitteeKind.BUREAU  # of the committee to find or create without ``body_id``
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 
@@ -83,7 +83,8 @@ class CommitteePersonChoice:
     name: str
     organisation_id: int | None
     organisation: str
-    search_key: str
+    search_key: str = field(compare=False)
+    details: str = field(default="", compare=False)  # the search key of the rest of a member's record
 
 
 class CommitteeWarningKind(enum.StrEnum):

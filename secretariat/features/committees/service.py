@@ -279,6 +279,7 @@ class CommitteesService(BaseService):
                 mandate = Mandate(
                     body_id=body.id,
                     person_id=person_id,
+                    organisation_id=command.organisation_ids.get(person_id),
                     function=offices[0],
                     title=title if offices[1:] else "",
                     starts_on=SINCE_ALWAYS,

@@ -341,3 +341,4 @@ class PayerRow:
     search_key: str
     people: tuple[str, ...] = ()
     has_left: bool = False
+    details: str = ""  # the search key of the rest of the record

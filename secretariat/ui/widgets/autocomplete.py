@@ -9,11 +9,10 @@ from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, 
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QCompleter, QLineEdit, QWidget
 
+from secretariat.core.name_matching import MAX_RANKED_MATCHES
 from secretariat.core.text_normalization import name_key, starts_name_words
 
 _KEY = Qt.ItemDataRole.UserRole
-MAX_RANKED_MATCHES = 2000
-"""Ranking more matches than this would slow typing down; one more letter narrows them."""
 _ACCEPT_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Tab)
 _MODIFIER_KEYS = (Qt.Key.Key_Control, Qt.Key.Key_Alt, Qt.Key.Key_AltGr, Qt.Key.Key_Shift)
 
@@ -78,16 +77,6 @@ class _NameCompleter(_Completer):
 
     def pathFromIndex(self, index: QModelIndex | QPersistentModelIndex) -> str:
         return str(index.data())
-
-
-def accept_suggestion_for_one_word(field: QLineEdit) -> None:
-    """Let Enter and Tab complete a single word, but leave a full name as typed: it may be a new person's."""
-
-    def update(text: str) -> None:
-        if isinstance(completer := field.completer(), _Completer):
-            completer.is_closed = len(text.split()) < 2
-
-    field.textEdited.connect(update)
 
 
 def make_completer(

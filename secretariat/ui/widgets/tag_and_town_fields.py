@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, QPoint, QRect, QSize, Qt, QTimer, Signal
-from PySide6.QtGui import QKeyEvent
+from PySide6.QtGui import QFocusEvent, QKeyEvent
 from PySide6.QtWidgets import QFrame, QLayout, QLayoutItem, QLineEdit, QPushButton, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
@@ -14,6 +15,7 @@ from secretariat.core.text_normalization import name_key, normalize
 from secretariat.ui.icons import set_icon
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.name_picker import NamePicker
 
 _MAX_LISTED_TOWNS = 4
 
@@ -107,13 +109,14 @@ class TagsEdit(QFrame):
         *,
         suggestions: Sequence[str] = (),
         name: str = "",
+        field: QLineEdit | None = None,
         parent: QWidget | None = None,
     ) -> None:
         super().__init__(parent)
         self.setProperty("tags", True)
         self._tags: list[str] = []
         self._boxes: list[QPushButton] = []
-        self._field = QLineEdit()
+        self._field = field or QLineEdit()
         self._field.setProperty("bare", True)
         self._field.setMinimumWidth(90)
         self._field.setPlaceholderText(_("Add…"))
@@ -124,7 +127,8 @@ class TagsEdit(QFrame):
         self._flow = FlowLayout(self, 6, (5, 4, 5, 4))
         self._flow.addWidget(self._field)
         self.setFocusProxy(self._field)
-        self.set_suggestions(suggestions)
+        if field is None:
+            self.set_suggestions(suggestions)
         self.set_value(tags)
         policy = QSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
         policy.setHeightForWidth(True)
@@ -202,6 +206,36 @@ class TagsEdit(QFrame):
         self._field.setFocus()
         self.updateGeometry()
         self.value_changed.emit(self.value())
+
+
+class NamesEdit(TagsEdit):
+    """Edit a list of names, each chosen with a picker."""
+
+    def __init__(self, picker: NamePicker[Any], *, name: str) -> None:
+        super().__init__(name=name, field=picker)
+        self._picker = picker
+        picker.value_changed.connect(self.add_typed)
+
+    def checked_value(self) -> tuple[str, ...]:
+        """Return the names, with the one being typed. Raises ``UserError`` if that one names nobody in particular."""
+        self._picker.checked_value()
+        if not self._picker.is_list_open:
+            self.add_typed()
+        return self.value()
+
+    def add_typed(self) -> None:
+        """Add whom the picker names; a doubtful text stays in the field."""
+        if person := self._picker.value():
+            self._picker.set_value(person)
+            super().add_typed()
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Leave Enter and the opening of the list to the picker."""
+        if isinstance(event, QKeyEvent) and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            return False
+        if isinstance(event, QFocusEvent) and event.lostFocus() and self._picker.is_list_open:
+            return False
+        return super().eventFilter(watched, event)
 
 
 class CommuneCompleter(QObject):

@@ -8,12 +8,10 @@ from random import Random
 
 from PySide6.QtWidgets import QComboBox, QLineEdit, QWidget
 
-from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
-from secretariat.features.members.ui.shared.code_and_picker_fields import MemberPickerField
-from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit, SelectOnFocusEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.random_tester.controls import TEXT_FIELDS, Controls
 
@@ -98,12 +96,8 @@ def _list_expected_texts(control: QWidget) -> tuple[str, ...]:
             return ("1", "2", "3", "12")
         case SearchField():
             return ("", "a", "e", "ma")
-        case PayerEdit():
-            return tuple(payer.number or payer.name for payer in control._payers)
-        case MemberPickerField():
-            return tuple(control._names.values())
-        case CommitteePersonField():
-            return tuple(control._choices)
+        case NamePicker():
+            return tuple(control.choices)
         case QLineEdit() if control.text().isdecimal():
             return (control.text()[:-1] + "1",)
     label = control.accessibleName().lower()

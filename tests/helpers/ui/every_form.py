@@ -35,7 +35,6 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.charters.ui.forms import build_approach_form, build_signature_form, open_charter_dialog
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
-from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
 from secretariat.features.dues.routes import HeadcountsRoute, LateDuesRoute, NewCampaignRoute
 from secretariat.features.dues.ui.campaign_actions import RequestDuesDialog
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
@@ -103,9 +102,7 @@ from secretariat.features.member_directory.ui.status_and_headcount_dialogs impor
     open_headcount_dialog,
 )
 from secretariat.features.members.rules import Channel, State
-from secretariat.features.members.ui.shared.code_and_picker_fields import MemberPickerField
 from secretariat.features.members.ui.shared.consent_history_and_dialog import open_consent_dialog
-from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.ui.blocks import TenderForm
 from secretariat.features.newsletter.ui.page import NewsletterPage
@@ -127,6 +124,7 @@ from secretariat.ui.kit.settings_section import FormSection
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 from tests.helpers.ui import project_forms as projects
 from tests.helpers.ui import registration_forms
@@ -598,10 +596,9 @@ def fill(control: QWidget, today: date, member: int) -> None:
         control.set_value(time(18))
     elif isinstance(control, CountEdit):
         control.set_value(12)
-    elif isinstance(control, CommitteePersonField):
-        control.setText(next(iter(control._choices)))
-    elif isinstance(control, MemberPickerField | PayerEdit):
+    elif isinstance(control, NamePicker) and control.choices:
         control.set_value(member)
+        control.setText(control.text() or next(iter(control.choices)))
     elif isinstance(control, QComboBox):
         control.setCurrentIndex(next(at for at in range(control.count()) if control.itemData(at) is not None))
     elif isinstance(control, QPlainTextEdit):

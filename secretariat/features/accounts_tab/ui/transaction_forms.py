@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
@@ -17,6 +16,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, join_details
+from secretariat.core.name_matching import NameChoice
 from secretariat.core.text_normalization import name_key
 from secretariat.features.accounts_tab.transaction_rows import BookChoices, BookOverview
 from secretariat.features.ledger.commands import (
@@ -31,14 +31,15 @@ from secretariat.features.ledger.rows import ReceivableRow, TransactionFilter, T
 from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKind, PaymentMethod, ReceivableKind
 from secretariat.features.ledger.ui.shared.pickers import AccountComboBox, CategoryComboBox
 from secretariat.features.members.rows import PayerRow
+from secretariat.features.members.ui.shared.member_choices import describe_payer
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.form import open_record_dialog
 from secretariat.ui.kit.file_button import FileButton
 from secretariat.ui.page_base import Page
-from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _NEW_CATEGORY = -1
@@ -58,43 +59,21 @@ class FormSetting:
     labels: Mapping[str, int]
 
 
-class CounterpartyEdit(QLineEdit):
-    """Take the name of a member or a debtor, completed while typing, or of anybody else."""
+def _list_counterparties(payers: Sequence[PayerRow], owed: Sequence[ReceivableRow]) -> list[NameChoice[Any]]:
+    """List the members and the debtors. The value is a party id, or the name of a debtor who has no record."""
+    choices: dict[int | str, NameChoice[Any]] = {
+        payer.party_id: describe_payer(payer)._replace(label=payer.name) for payer in payers
+    }
+    for debt in owed:
+        if debt.name:
+            value = debt.party_id or debt.name
+            choices.setdefault(value, NameChoice(value, debt.name))
+    return list(choices.values())
 
-    def __init__(self, payers: Sequence[PayerRow], owed: Sequence[ReceivableRow]) -> None:
-        super().__init__()
-        counts = Counter(payer.name for payer in payers)
-        self._labels = {
-            payer.party_id: payer.name if counts[payer.name] == 1 else join_details(payer.name, payer.number)
-            for payer in payers
-        }
-        self._labels = {row.party_id: row.name for row in owed if row.party_id} | self._labels
-        self._ids = {self._build_key(label): party_id for party_id, label in self._labels.items()}
-        names = dict.fromkeys([*self._labels.values(), *(row.name for row in owed if row.name and not row.party_id)])
-        self.setCompleter(make_completer(list(names), self, _("Members found")))
 
-    @staticmethod
-    def _build_key(name: str) -> frozenset[str]:
-        return frozenset(map(name_key, name.split()))
-
-    def show_person(self, party_id: int | None, name: str) -> None:
-        """Show somebody, who may be in the directory without being a member."""
-        if party_id is not None and party_id not in self._labels and name:
-            self._labels[party_id], self._ids[self._build_key(name)] = name, party_id
-        self.setText(self._labels.get(party_id or 0, name))
-
-    @property
-    def party_id(self) -> int | None:
-        return self._ids.get(self._build_key(self.text()))
-
-    @property
-    def other_name(self) -> str:
-        """Return the typed name if it is not in the directory, else an empty string."""
-        return "" if self.party_id else self.text().strip()
-
-    def check(self, _value: object) -> tuple[str, str] | None:
-        """Say that a name was not recognised, since a misspelt member would go unnoticed."""
-        return ("help", _("This name is not a member’s. It is kept as you typed it.")) if self.other_name else None
+def _check_counterparty(person: int | str) -> tuple[str, str] | None:
+    """Say that a name was not recognised, since a misspelt member would go unnoticed."""
+    return ("help", _("This name is not a member’s. It is kept as you typed it.")) if isinstance(person, str) else None
 
 
 class BookForm(FormWidget):
@@ -127,11 +106,23 @@ class BookForm(FormWidget):
             self.set_required(key, True, _("Enter the amount."))
             self.set_check(key, lambda value: None if value > 0 else ("error", _("Enter an amount above zero.")))
 
-    def add_person(self, label: str, party_id: int | None, name: str) -> CounterpartyEdit:
-        edit = CounterpartyEdit(self.setting.choices.payers, self.book.owed)
-        edit.show_person(party_id, name)
-        self.add("party_id", label, edit, check=edit.check)
-        return edit
+    def add_person(self, label: str, party_id: int | None, name: str) -> None:
+        picker = NamePicker(_list_counterparties(self.setting.choices.payers, self.book.owed), Outsiders.AS_TYPED)
+        if party_id is not None and name:
+            picker.add_choice(NameChoice(party_id, name))
+        picker.set_value(party_id or name)
+        self.add("party_id", label, picker, check=_check_counterparty)
+
+    @property
+    def party_id(self) -> int | None:
+        person = self.value("party_id")
+        return person if isinstance(person, int) else None
+
+    @property
+    def other_name(self) -> str:
+        """Return the name of a counterparty who is not in the directory, else an empty string."""
+        person = self.value("party_id")
+        return person if isinstance(person, str) else ""
 
     def add_account(self, key: str, label: str, account_id: int | None) -> AccountComboBox:
         picker = AccountComboBox()
@@ -277,7 +268,7 @@ class TransactionForm(BookForm):
     def _add_person(self, label: str) -> None:
         source = self._person_source
         party_id, name = (source.party_id, source.name) if source else (self.setting.defaults.party_id, "")
-        self._person = self.add_person(label, party_id, name)
+        self.add_person(label, party_id, name)
 
     def _add_other_fields(self, kind: CategoryKind) -> None:
         edited = self._edited
@@ -334,7 +325,9 @@ class TransactionForm(BookForm):
 
     def _find_offers(self) -> list[ReceivableRow]:
         """List what the named person owes or is owed; without a name, what has exactly the amount, dues apart."""
-        party_id, name, amount = self._person.party_id, name_key(self._person.other_name), self.value("amount")
+        party_id = self.party_id
+        name = name_key(self.other_name)
+        amount = self.value("amount")
 
         def is_offered(owed: ReceivableRow) -> bool:
             if party_id is not None:
@@ -415,7 +408,9 @@ class TransactionForm(BookForm):
 
     def build_command(self) -> SaveTransaction:
         """Build the command; a settlement without a name is from, or to, the person of its receivable."""
-        edited, party_id, payer = self._edited, self._person.party_id, self._person.other_name
+        edited = self._edited
+        party_id = self.party_id
+        payer = self.other_name
         if (owed := self._owed.get(self._offers.value())) is not None and not (party_id or payer):
             party_id, payer = owed.party_id, "" if owed.party_id else owed.name
         is_same_account = edited is not None and edited.account_id == self.value("account_id")
@@ -484,7 +479,7 @@ class ReceivableForm(BookForm):
         self.set_required("called_on", True)
         self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else None, 6)
         label = _("Owed by") if kind is CategoryKind.INCOME else _("Owed to")
-        self._person = self.add_person(label, *((edited.party_id, edited.name) if edited else (None, "")))
+        self.add_person(label, *((edited.party_id, edited.name) if edited else (None, "")))
         self.set_required("party_id", True, _("Enter a name."))
         self.add_text("description", pgettext("book", "Label"), edited.description if edited else "")
         self.set_required("description", True)
@@ -519,8 +514,8 @@ class ReceivableForm(BookForm):
             amount=self.value("amount") * self._sign,
             category_id=self.value("category_id"),
             description=self.value("description"),
-            party_id=self._person.party_id,
-            counterparty=self._person.other_name,
+            party_id=self.party_id,
+            counterparty=self.other_name,
             event_id=self.value("event_id"),
         )
 

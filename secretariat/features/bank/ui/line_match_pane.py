@@ -38,7 +38,7 @@ from secretariat.features.bank.ui.auto_matches import build_key_hints
 from secretariat.features.bank.ui.statement_line_columns import get_confidence_pill
 from secretariat.features.ledger.rules import CategoryKey
 from secretariat.features.members.rows import PayerRow
-from secretariat.features.members.ui.shared.member_search_field import PayerEdit
+from secretariat.features.members.ui.shared.member_choices import build_payer_picker, describe_payer
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -184,10 +184,10 @@ class _ShareEditor(QWidget):
         self.record = with_accessible_name(ComboField(), _("Related item"))
         self.event_field = with_accessible_name(ComboField([(None, _("No event")), *choices.events]), _("Event"))
         self.member, self.description = (
-            with_accessible_name(PayerEdit(), _("Member")),
+            with_accessible_name(build_payer_picker(), _("Member")),
             make_placeholder_edit(_("Short description")),
         )
-        self.member.set_payers(payers)
+        self.member.set_choices(map(describe_payer, payers))
         self.member.set_value(share.party_id)
         self.amount = with_accessible_name(
             MoneyEdit(abs(share.amount) or None, currency=get_input_currency(line.currency)), _("Amount"), width=120
@@ -255,7 +255,7 @@ class _ShareEditor(QWidget):
                     raise UserError(N_("Choose the amount owed or the transaction for this part."))
                 return self._records[index]._replace(amount=amount * self._sign)
             field = self.member
-            party_id = None if self.member.isHidden() else self.member.checked_value()
+            party_id = self.member.known_value() if not self.member.isHidden() and self.member.checked_value() else None
             name = self.member.text().partition(" · ")[0] if party_id else ""
             if (counterpart := self._get_counterpart()) is not None:
                 share = build_category_share(amount * self._sign, counterpart, self.description.text())
@@ -445,7 +445,7 @@ class LineMatchPane(Panel):
         self.add(self._head, row(summary_panel, margins=(24, 0)), (self._scroll, 1), row(self._hints, margins=(24, 0)))
 
     def _build_manual_card(self) -> CardPanel:
-        self.member = with_accessible_name(PayerEdit(), _("Another member"))
+        self.member = with_accessible_name(build_payer_picker(), _("Another member"))
         self.member.setPlaceholderText(_("Another member: name or number"))
         self.member.value_changed.connect(self._on_member_chosen)
         self.description = make_placeholder_edit(_("Description (rent, insurance…)"))
@@ -481,7 +481,7 @@ class LineMatchPane(Panel):
     def set_payers(self, payers: Sequence[PayerRow]) -> None:
         """Set the members offered by the payer search field."""
         self._payers = payers
-        self.member.set_payers(payers)
+        self.member.set_choices(map(describe_payer, payers))
 
     def set_choices(self, choices: MatchChoices) -> None:
         """Set the categories, accounts and records that a line can be given by hand."""

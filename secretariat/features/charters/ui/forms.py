@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QCheckBox, QLineEdit
+from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, get_choice_labels, ngettext
@@ -27,11 +27,11 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.page_base import Page
-from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import column, icon_button, label, row
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.layout_containers import SidePanelSection
+from secretariat.ui.widgets.name_picker import build_text_picker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _MAX_LISTED_NAMES, _TEXT_HEIGHT = 4, 190
@@ -243,10 +243,9 @@ def build_approach_form(
     context: UiContext, charter: CharterRow, lobbying: LobbyingSummary, remove: Callable[[int], object]
 ) -> SideForm:
     """Build the form that records an approach to an official, above the list of earlier ones."""
-    form, author_edit = FormWidget(context), QLineEdit(lobbying.rows[0].made_by if lobbying.rows else "")
-    author_edit.setCompleter(
-        make_completer(sorted({approach.made_by for approach in lobbying.rows}), author_edit, _("Made by"))
-    )
+    form = FormWidget()
+    author_edit = build_text_picker(sorted(approach.made_by for approach in lobbying.rows))
+    author_edit.set_value(lobbying.rows[0].made_by if lobbying.rows else "")
     form.add_text(
         "official",
         _("Official contacted"),

@@ -26,6 +26,7 @@ from secretariat.features.committees.rules import (
     select_in_office,
 )
 from secretariat.features.members.models import Contact, Erasure, Membership, Party, PartyMerge
+from secretariat.features.members.queries.search_details import load_search_details
 from secretariat.features.members.rules import PartyKind, State
 
 # Other fields are not read: « Secrétaire » may be a member's profession.
@@ -141,6 +142,7 @@ def load_person_choices(session: Session, kept_ids: Sequence[int] = ()) -> tuple
         .where(person.kind == PartyKind.PERSON, person.id.not_in(gone_ids) | person.id.in_(kept_ids))
         .order_by(person.sort_key, person.id, organisation.sort_key)
     )
+    details = load_search_details(session)
     return tuple(
         CommitteePersonChoice(
             person_id=person_id,
@@ -148,6 +150,7 @@ def load_person_choices(session: Session, kept_ids: Sequence[int] = ()) -> tuple
             organisation_id=organisation_id,
             organisation=organisation_name or "",
             search_key=search_key(name, organisation_name or ""),
+            details=details.get(person_id, ""),
         )
         for person_id, name, organisation_id, organisation_name in session.execute(query)
     )

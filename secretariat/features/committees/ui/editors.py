@@ -26,7 +26,10 @@ from secretariat.features.committees.rules import (
     SignaturePower,
     format_mandate_title,
 )
-from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
+from secretariat.features.committees.ui.shared.person_choices import (
+    build_person_picker,
+    describe_person,
+)
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import icon_button
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
@@ -43,7 +46,7 @@ class MandateEditor(RecordEditor):
         self._mandate: MandateRow | None = None
         self._today = date.today()
         self._dated_body_ids: set[int] = set()
-        self.person = CommitteePersonField()
+        self.person = build_person_picker()
         self._kinds: dict[int, CommitteeKind] = {}
         self.body, self.function = (
             ComboField([(None, "")]),
@@ -51,7 +54,7 @@ class MandateEditor(RecordEditor):
         )
         form = FormWidget()
         form.add("body_id", _("Body"), self.body)
-        form.add("person", _("Person"), self.person, required=True, check=self.person.check)
+        form.add("person", _("Person"), self.person, required=True)
         form.add("function", pgettext("mandate", "Function"), self.function, 6)
         form.add_text("title", _("Printed title"), span=6, help=_("For example “Co-president”"))
         signatures = ComboField(
@@ -98,7 +101,7 @@ class MandateEditor(RecordEditor):
         }
         self._kinds = {body.id: body.kind for body in committees}
         self.body.set_options([(body.id, body.name) for body in committees])
-        self.person.set_choices(people)
+        self.person.set_choices(map(describe_person, people))
         values = dict.fromkeys(self.form.fields) | {
             "body_id": body_id or (committees[0].id if committees else None),
             "function": MandateFunction.MEMBER,
@@ -121,7 +124,7 @@ class MandateEditor(RecordEditor):
             )
             values = {key: getattr(mandate, key) for key in self.form.fields}
             values |= {"title": mandate.given_title, "person": chosen}
-            self.person.set_choices([*people, chosen])
+            self.person.add_choice(describe_person(chosen))
         predecessors = sorted(mandates, key=lambda other: (other.starts_on, other.id), reverse=True)
         self.replaces.set_options(
             [

@@ -33,7 +33,7 @@ from secretariat.features.dues.text import PAYMENT_METHOD_LABELS, format_payment
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
 from secretariat.features.ledger.rules import ZERO, PaymentMethod, PaymentReversal
 from secretariat.features.members.rows import PayerRow
-from secretariat.features.members.ui.shared.member_search_field import PayerEdit
+from secretariat.features.members.ui.shared.member_choices import build_payer_picker
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
@@ -297,8 +297,8 @@ def build_assign_payment_form(
     payment: PaymentRow, payers: Sequence[PayerRow], currency_code: str, drafts: FormDrafts
 ) -> SideForm:
     """Build the form that assigns a payment to another member."""
-    form, member = FormWidget(), PayerEdit(marks_first=True)
-    member.set_payers(payers)
+    form = FormWidget()
+    member = build_payer_picker(payers)
     form.add(
         "party_id",
         _("Move to"),

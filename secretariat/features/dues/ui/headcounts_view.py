@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QCheckBox, QMenu, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_money, format_short_money
+from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission
 from secretariat.core.routes import DuesRoute, MemberRoute
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
@@ -36,7 +37,7 @@ from secretariat.features.dues.text.income_forecast import format_members_count
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
 from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.ui.shared.code_and_picker_fields import build_headcount_edit
-from secretariat.features.members.ui.shared.member_search_field import PayerEdit
+from secretariat.features.members.ui.shared.member_choices import build_payer_picker, describe_payer
 from secretariat.ui.actions import act
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
@@ -183,7 +184,8 @@ class HeadcountEntryForm(CardPanel):
         self._rows: dict[int, DueHeadcountRow] = {}
         self._imported_line: DueHeadcountRow | None = None
         self._to_confirm: RecordHeadcounts | None = None
-        self.member, self.count = PayerEdit(marks_first=True), build_headcount_edit()
+        self.member = build_payer_picker()
+        self.count = build_headcount_edit()
         self.form = FormWidget()
         self.form.add(
             "party_id",
@@ -213,7 +215,9 @@ class HeadcountEntryForm(CardPanel):
         self.member.value_changed.connect(self._on_member_changed)
         self.count.value_changed.connect(self._update_hints)
         self.form.submitted.connect(self.submit)
-        self._members = LiveQuery(self, context, lambda app: app.dues.payers(), self.member.set_payers)
+        self._members = LiveQuery(
+            self, context, lambda app: tuple(map(describe_payer, app.dues.payers())), self.member.set_choices
+        )
 
     def show_detail(self, detail: HeadcountDetail) -> None:
         """Use newly loaded headcounts for the feedback under the fields."""
@@ -232,7 +236,8 @@ class HeadcountEntryForm(CardPanel):
             self.member.selectAll()
         else:
             self._imported_line = None
-            self.member.show_payer(chosen.id, chosen.name, chosen.number)
+            self.member.add_choice(NameChoice(chosen.id, chosen.name, number=chosen.number))
+            self.member.set_value(chosen.id)
             self.form.focus("count")
         self._update_hints()
 
@@ -242,7 +247,7 @@ class HeadcountEntryForm(CardPanel):
         return is_enter and not self.member.text() and not self.count.text()
 
     def _get_member_row(self) -> DueHeadcountRow | None:
-        return self._rows.get(self.member.value() or 0)
+        return self._rows.get(self.member.known_value() or 0)
 
     def _get_previous_count(self) -> int | None:
         entry = self._get_member_row()
@@ -283,7 +288,7 @@ class HeadcountEntryForm(CardPanel):
             else:
                 self.form.validate(key)
         effect = ""
-        if self._detail is not None and count is not None and self.member.value() is not None:
+        if self._detail is not None and count is not None and self.member.known_value() is not None:
             effect = format_headcount_effect(
                 self._detail.apply_headcount(entry, count) if entry else None, self._detail.currency
             )

@@ -18,7 +18,15 @@ from secretariat.application import Application
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, join_details
-from secretariat.core.text_normalization import collapse_spaces, is_same_name, name_key, parse_search_terms, search_key
+from secretariat.core.name_matching import starts_distinct_words
+from secretariat.core.text_normalization import (
+    collapse_spaces,
+    is_same_name,
+    name_key,
+    parse_search_terms,
+    search_key,
+    split_words,
+)
 from secretariat.db.change_feed import Changes
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
     PayerAccount,
@@ -30,7 +38,7 @@ from secretariat.features.dues.service.payments import PAYMENT_TABLES
 from secretariat.features.dues.text import format_debt_names
 from secretariat.features.ledger.rules import ZERO
 from secretariat.features.members.rows import PayerRow
-from secretariat.features.members.ui.shared.member_search_field import format_payer_label, matches_word_prefixes
+from secretariat.features.members.ui.shared.member_choices import format_payer_label
 from secretariat.ui import theme
 from secretariat.ui.icons import FieldIcon
 from secretariat.ui.widgets.basic_controls import KeyCap, column, divider_line, label, row
@@ -216,7 +224,7 @@ class PayerNameEdit(QLineEdit):
         return tuple(id_ for id_, number in numbers.items() if all(word in search_key(number) for word in words))
 
     def update_suggestions(self) -> None:
-        """Suggest the members that match the text; fuzzy matches are never preselected."""
+        """Suggest the members that match the text; only a match by name or number is preselected."""
         cache, words, text = self._cache, parse_search_terms(self.text()), collapse_spaces(self.text())
         if self.choice is not None or not words or cache.accounts is None or not self.hasFocus():
             self._close_popup()
@@ -229,9 +237,14 @@ class PayerNameEdit(QLineEdit):
             if all(word in payer.search_key or word in cache.get_account(payer).search_key for word in words)
         ]
         payers = nsmallest(_MAX_SUGGESTIONS, matches, key=lambda payer: self._get_sort_key(payer, words))
+        near: Sequence[str] = ()
         if not matches:
             near = find_similar_names(text, (payer.name for payer in others))
-            payers = [payer for payer in others if payer.name in near][: _MAX_SUGGESTIONS - 1]
+            payers = [
+                payer
+                for payer in others
+                if payer.name in near or all(word in payer.search_key or word in payer.details for word in words)
+            ][: _MAX_SUGGESTIONS - 1]
         self._matches = [
             PayerChoice(
                 party_id=payer.party_id or None,
@@ -241,7 +254,7 @@ class PayerNameEdit(QLineEdit):
             )
             for payer in payers
         ]
-        lines = [self._format_suggestion(payer, is_near=not matches) for payer in payers]
+        lines = [self._format_suggestion(payer, is_near=payer.name in near) for payer in payers]
         if not matches and self._payer is None:
             self._matches.append(PayerChoice(party_id=None, name=text, display_text=text))
             lines.append("\n".join((_("Record without a member"), text, "")))
@@ -257,7 +270,9 @@ class PayerNameEdit(QLineEdit):
     def _get_sort_key(self, payer: PayerRow, words: Sequence[str]) -> tuple[bool, ...]:
         """Rank by quality of the name match, then debtors first; a company may pay twice."""
         account, name, sought = self._cache.get_account(payer), name_key(payer.name), "".join(words)
-        is_prefix = matches_word_prefixes(words, payer.name) or all(word in account.search_key for word in words)
+        is_prefix = starts_distinct_words(words, [split_words(payer.name)]) or all(
+            word in account.search_key for word in words
+        )
         is_exact = sought == name or sought.lstrip("0") == name_key(payer.number).lstrip("0")
         is_usual = self._main_payer.name in account.paid_by
         return (

@@ -61,6 +61,7 @@ from secretariat.features.events.rules import (
 )
 from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.members.models import Contact, Membership, Party, PartyName
+from secretariat.features.members.queries.search_details import load_search_details
 from secretariat.features.members.rules import Gender, PartyKind, State, infer_gender
 
 _ORGANISATION = aliased(Party)
@@ -239,6 +240,15 @@ def search_participants(session: Session, text: str, limit: int) -> tuple[Partic
     return tuple(
         sorted(choices, key=lambda choice: not starts_name_words(text, choice.name, choice.organisation_name))[:limit]
     )
+
+
+def search_participants_by_details(session: Session, text: str, limit: int) -> tuple[ParticipantSuggestion, ...]:
+    """Search the members who are persons by name and by the rest of their record, such as an activity."""
+    details = load_search_details(session)
+    terms = parse_search_terms(text)
+    persons = session.execute(_select_persons().with_only_columns(Party.id, Party.folded_name))
+    ids = [id_ for id_, name in persons if all(term in name or term in details.get(id_, "") for term in terms)]
+    return _load_person_choices(session, _select_persons().where(Party.id.in_(ids[:limit])))
 
 
 def fuzzy_search_participants(session: Session, text: str, limit: int) -> tuple[ParticipantSuggestion, ...]:

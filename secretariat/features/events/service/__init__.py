@@ -198,10 +198,12 @@ class EventsService(EventKindActions, RegistrationActions):
             return find_card_holder(unit.session, event, text, self._store.clock.today(zone))
 
     def search_people(self, text: str, limit: int = 20) -> tuple[ParticipantSuggestion, ...]:
-        """Find the people whose name or organisation contains every word, or else has a similar name."""
+        """Find the people whose name, organisation or record contains every word, or else has a similar name."""
         with self._store.read() as unit:
-            return queries.search_participants(unit.session, text, limit) or queries.fuzzy_search_participants(
-                unit.session, text, limit
+            return (
+                queries.search_participants(unit.session, text, limit)
+                or queries.search_participants_by_details(unit.session, text, limit)
+                or queries.fuzzy_search_participants(unit.session, text, limit)
             )
 
     def defaults(self) -> EventDefaults:

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QApplication, QBoxLayout, QSizePolicy, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.name_matching import NameChoice, match_names
 from secretariat.core.roles import Permission
 from secretariat.core.signed_qr_codes import is_card_number, is_scanned_code
 from secretariat.core.text_normalization import starts_name_words
@@ -327,8 +328,24 @@ class EventCheckInPanel(QWidget):
         matches = self.model.shown_rows()
         if self.is_check_in and matches and not any(map(self._is_best_match, (*matches, *choices))):
             self._check_in_one_of(matches)  # no name begins so: the middle of a registered name will do
+        elif person := self._find_single_match(choices):
+            self._add_person(person)
         else:
             self._suggestions.show_suggestions(self._typed, choices)
+
+    def _find_single_match(self, choices: Sequence[ParticipantSuggestion]) -> ParticipantSuggestion | None:
+        """Return the only person whom the text names, unless a participant has that name already."""
+        if any(map(self._is_best_match, self.model.shown_rows())):
+            return None
+        people = [
+            NameChoice(
+                person, person.name, f"{person.name} {person.organisation_name}", aliases=(person.organisation_name,)
+            )
+            for person in choices
+        ]
+        matches = match_names(self._typed, people)
+        best = matches.exact or matches.started
+        return best[0].value if len(best) == 1 else None
 
     def _search_again(self, text: str) -> None:
         """Search the directory for another person with the same name."""

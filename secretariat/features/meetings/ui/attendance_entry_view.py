@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -13,9 +12,10 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission
 from secretariat.core.signed_qr_codes import is_code_or_prefix, is_scanned_code
-from secretariat.core.text_normalization import is_name_prefix, is_same_name, search_key
+from secretariat.core.text_normalization import is_name_prefix, search_key
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, find_page, format_members_question
@@ -35,7 +35,6 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
-from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     button,
@@ -43,11 +42,13 @@ from secretariat.ui.widgets.basic_controls import (
     label,
     make_placeholder_edit,
     row,
+    with_accessible_name,
     wrap_layout,
 )
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
+from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
@@ -139,15 +140,6 @@ def _build_columns() -> tuple[TableColumn, ...]:
     )
 
 
-def _label_holders(rows: Sequence[MeetingAttendanceRow]) -> dict[str, MeetingAttendanceRow]:
-    """Return the possible holders by name, with the member number of namesakes."""
-    counts = Counter(attendee.name for attendee in rows)
-    return {
-        attendee.name if counts[attendee.name] == 1 else f"{attendee.name} ({attendee.number or rank})": attendee
-        for rank, attendee in enumerate(rows, start=1)
-    }
-
-
 class AttendanceView(MeetingSubview, ScanHandler):
     """Show the attendance list of a meeting. The letter shortcuts work only while the table has the focus."""
 
@@ -162,7 +154,6 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.next_button.clicked.connect(self._settle_quorum)
         self._detail: MeetingDetail | None = None
         self._may_admit = False
-        self._holders: dict[str, MeetingAttendanceRow] = {}
         self._live = LiveQuery(self, context)
         self.search = SearchField(_("Type a name, then press Enter…"), widths=(120, 248))
         set_accepts_scans(self.search)
@@ -176,7 +167,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.model = RowTableModel(_build_columns())
         self.table = _AttendanceTable(self.model)
         card = wrap_in_card(self.table)
-        self.holder = make_placeholder_edit(_("Name of the holder"), width=180)
+        self.holder: NamePicker[MeetingAttendanceRow] = NamePicker(hint=_("Name of the holder"))
+        with_accessible_name(self.holder, _("Name of the holder"), width=180)
         marks = FlowLayout(spacing=6)
         marks.addWidget(label(_("Mark the selection as:"), "small"))
         for letter, presence in _PRESENCE_KEYS.items():
@@ -296,19 +288,12 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.table.setFocus()
         self.mark_selected(AttendanceStatus.REPRESENTED)
 
-    def _find_holder(self) -> MeetingAttendanceRow | None:
-        """Return the only person whom the holder field names, or None."""
-        typed = self.holder.text()
-        matches = [holder for name, holder in self._holders.items() if is_same_name(typed, name)]
-        matches = matches or [holder for name, holder in self._holders.items() if is_name_prefix(typed, name)]
-        return matches[0] if len(matches) == 1 else None
-
     @needs(Permission.SECRETARIAT)
     def mark_selected(self, presence: AttendanceStatus) -> None:
         """Record the given presence for the selected rows, then move to the next row."""
         chosen = self.table.selected_rows() or ((self.table.current_row(),) if self.table.current_row() else ())
         rows = [line.row for line in chosen]
-        holder = self._find_holder() if presence is AttendanceStatus.REPRESENTED else None
+        holder = self.holder.known_value() if presence is AttendanceStatus.REPRESENTED else None
         if not rows:
             self._context.notify(_("Select at least one row first."), kind="refused")
             return
@@ -458,10 +443,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.model.replace(lines)
         self._show_voteless(lines)
         self._show_void_proxy()
-        holders = _label_holders(rows)
-        if holders.keys() != self._holders.keys():
-            self.holder.setCompleter(make_completer(list(holders), self.holder, _("Proposals")))
-        self._holders = holders
+        self.holder.set_choices(NameChoice(attendee, attendee.name, number=attendee.number) for attendee in rows)
         votes = sum(line.row.votes for line in lines if _is_attending(line))
         votes_text = ngettext("{count} vote", "{count} votes", votes)
         self.header.set_subtitle(f"{detail.title} · {votes_text}")

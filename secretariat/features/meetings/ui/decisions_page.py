@@ -12,7 +12,9 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
-from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
+from secretariat.features.committees.ui.shared.person_choices import (
+    build_person_picker,
+)
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.decisions.rows import DecisionRow
 from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute
@@ -23,18 +25,8 @@ from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListPage
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary
+from secretariat.ui.widgets.name_picker import Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-
-
-class ResponsibleField(CommitteePersonField):
-    """Accept a known person or any free-text name."""
-
-    def set_value(self, value: object) -> None:
-        """Set the person in charge, accepting a plain string as free text."""
-        if isinstance(value, str):
-            self.setText(value)
-        else:
-            super().set_value(value)
 
 
 class DecisionsPage(ListPage[DecisionRow]):
@@ -107,8 +99,7 @@ class DecisionsPage(ListPage[DecisionRow]):
         if not meetings:
             self.context.notify(_("A decision belongs to a meeting. Create the meeting first."), kind="refused")
             return
-        responsible = ResponsibleField()
-        responsible.set_choices(people)
+        responsible = build_person_picker(people, Outsiders.AS_TYPED)
         bodies: dict[int | None, str] = {None: _("The committee that met")}
         bodies.update((body.id, body.name) for body in committees)
         if row is not None:
@@ -132,14 +123,14 @@ class DecisionsPage(ListPage[DecisionRow]):
         body_id = form.add_choice("body_id", _("Followed up by"), row.body_id if row else None, list(bodies.items()))
 
         def build_command() -> SaveDecision:
-            person = responsible.value()
+            person = responsible.known_value()
             return SaveDecision(
                 decision_id=form.record_id,
                 version=form.version,
                 meeting_id=row.meeting_id if row else form.value("meeting_id"),
                 text=text(),
                 person_id=person.person_id if person else None,
-                responsible="" if person else responsible.text().strip(),
+                responsible=responsible.outsider(),
                 due_on=due_on(),
                 body_id=body_id(),
             )

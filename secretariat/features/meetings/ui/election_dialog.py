@@ -16,6 +16,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QSizePolicy, QWidget
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
+from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import (
     CommitteeKind,
     MandateFunction,
@@ -23,7 +24,10 @@ from secretariat.features.committees.rules import (
     parse_offices,
 )
 from secretariat.features.committees.ui.shared.officers_dialog import find_page
-from secretariat.features.committees.ui.shared.person_field import OfficerField
+from secretariat.features.committees.ui.shared.person_choices import (
+    announce_new_person,
+    build_person_picker,
+)
 from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices, SittingMember
@@ -42,6 +46,7 @@ from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 _SPARE_LINES = 24
@@ -113,7 +118,7 @@ class _ElectionForm:
         candidates = election.active_candidates if election else ()
         self._candidates = [row for row in candidates if keeps_seat(row) or not self.is_counted]
         self._members = {f"of_{row.person_id}": row for body in reversed(choices.bodies) for row in body.members}
-        self._people: dict[str, OfficerField] = {}
+        self._people: dict[str, NamePicker[CommitteePersonChoice]] = {}
         self._shown_body = choices.bodies[0]
         self.initial_values: dict[str, Any] = {"body_id": self._shown_body.key}
         self._add_body_fields()
@@ -228,11 +233,11 @@ class _ElectionForm:
         self.initial_values[f"office_{line}"] = self._propose_title(member, self._shown_body)
 
     def _add_candidate(self, line: str) -> None:
-        field = OfficerField()
-        field.set_choices(self._choices.people)
+        field = build_person_picker(self._choices.people, Outsiders.ADDED)
+        field.lists_on_click = True
         field.textChanged.connect(lambda _text: self.show_fields())
         self._people[line] = field
-        self._form.add(f"person_{line}", _("Candidate"), field, 3, check=field.check)
+        self._form.add(f"person_{line}", _("Candidate"), field, 3, check=announce_new_person)
         self._move_down_on_enter(line, "person_{}")
         self._add_result_fields(
             line, [(_Result.ELECTED, pgettext("candidate", "Elected")), (_Result.NOT_ELECTED, _("Not elected"))]
@@ -434,8 +439,6 @@ class _ElectionForm:
                 raise ValidationError({f"result_{line}": UserError(message)})
             if result in (_Result.STAYS, _Result.LEAVES) and not has_votes:
                 return None
-        elif (problem := self._people[line].check(person)) and problem[0] == "error":
-            raise ValidationError({f"person_{line}": UserError("{problem}", problem=problem[1])})
         if not person:
             return None
         candidate = StatedCandidate(

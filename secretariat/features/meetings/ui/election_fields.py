@@ -7,11 +7,12 @@ from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QComboBox, QLineEdit, QWidget
+from PySide6.QtWidgets import QComboBox, QWidget
 
 from secretariat.features.committees.rules import PROTOCOL_ORDER, MandateFunction, format_offices_title
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.name_picker import NamePicker
 
 
 class OfficeField(QComboBox):
@@ -63,19 +64,17 @@ class EnterKeyFilter(QObject):
     def __init__(self, field: QWidget, on_enter: Callable[[], None]) -> None:
         super().__init__(field)
         self._on_enter = on_enter
-        self._completer = field.completer() if isinstance(field, QLineEdit) else None
         field.installEventFilter(self)
-        if self._completer is not None and (popup := self._completer.popup()) is not None:
-            popup.installEventFilter(self)
+        if isinstance(field, NamePicker):
+            field.returnPressed.connect(on_enter)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         if not isinstance(event, QKeyEvent) or event.type() != QEvent.Type.KeyPress:
             return False
         if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter) or is_submit_key(event) or event.isAutoRepeat():
             return False
-        if self._completer is not None and (popup := self._completer.popup()) is not None and popup.isVisible():
-            self._completer.eventFilter(popup, event)
-            if popup.isVisible():  # Several people match.
-                return True
-        self._on_enter()
+        if isinstance(watched, NamePicker):
+            watched.keyPressEvent(event)
+        else:
+            self._on_enter()
         return True

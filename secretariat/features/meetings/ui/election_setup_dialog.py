@@ -17,7 +17,10 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.change_feed import Changes
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
 from secretariat.features.committees.rules import GOVERNING_KINDS, JOINABLE_KINDS, CommitteeKind
-from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
+from secretariat.features.committees.ui.shared.person_choices import (
+    build_person_picker,
+    describe_person,
+)
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail
 from secretariat.features.meetings.rules import Ballot
 from secretariat.features.meetings.text import format_reasons
@@ -45,6 +48,7 @@ from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import build_command_from_form
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import ScrollColumn
+from secretariat.ui.widgets.name_picker import Outsiders
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -99,7 +103,7 @@ class ElectionSetupDialog(ModalDialog):
         holder = QWidget()
         self._rows = column(spacing=4, margins=(12, 8, 8, 8))
         holder.setLayout(self._rows)
-        self.person = with_accessible_name(CommitteePersonField(), _("Candidate"))
+        self.person = with_accessible_name(build_person_picker(outsiders=Outsiders.ADDED), _("Candidate"))
         self.received = with_accessible_name(
             DateEdit(DateTense.PAST, today=lambda: detail.today), _("Received on"), max_width=140
         )
@@ -228,7 +232,7 @@ class ElectionSetupDialog(ModalDialog):
         body.set_options(
             [*options, *((kind, _("{body} (to be created)", body=_(kind.label))) for kind in missing_kinds)]
         )
-        self.person.set_choices(loaded.people)
+        self.person.set_choices(map(describe_person, loaded.people))
         self.delete_button.setVisible(election is not None)
         if is_first:
             self._committees_with_term = {committee.id for committee in loaded.committees if committee.term_months}
@@ -314,14 +318,12 @@ class ElectionSetupDialog(ModalDialog):
         self.person.setFocus()
 
     def _save_candidate(self, *, closes: bool = False) -> None:
-        chosen, typed, doubt = self.person.value(), self.person.text().strip(), self.person.ambiguity_message()
+        chosen = self.person.known_value()
         election_command = self._validate_form()
-        if doubt:
-            self.error_strip.set_result("bad", doubt)
-            self.person.completer().complete()
-        if doubt or election_command is None:
+        if election_command is None:
             return
         try:
+            self.person.checked_value()
             received_on = self.received.checked_value()
         except UserError as error:
             self.error_strip.set_result("bad", str(error))
@@ -333,7 +335,7 @@ class ElectionSetupDialog(ModalDialog):
             election_id=0,  # known once the election is recorded
             person_id=chosen.person_id if chosen is not None else None,
             organisation_id=chosen.organisation_id if chosen is not None else None,
-            name="" if chosen is not None else typed,
+            name=self.person.outsider(),
             received_on=received_on,
             list_name=list_name,
             position=sum(other.list_name == list_name for other in existing) if list_name else 0,

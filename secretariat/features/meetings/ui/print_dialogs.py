@@ -27,9 +27,9 @@ from secretariat.ui.pdf_preview_and_printing import PdfWriteFunction, preview_pr
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import notify_file_saved
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.name_picker import build_text_picker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SIZE = QSize(640, 560)
@@ -185,10 +185,9 @@ class ExtractDialog(ModalDialog):
         self.all.setAccessibleName(_("Select all resolutions"))
         self.none.setAccessibleName(_("Deselect all resolutions"))
         self.count = label("", "small")
-        self.name, self.quality = QLineEdit(), QLineEdit()
-        completer = make_completer(list(self._signatory_titles), self)
-        completer.activated.connect(self._fill_signatory_title)
-        self.name.setCompleter(completer)
+        self.name = build_text_picker(self._signatory_titles)
+        self.quality = QLineEdit()
+        self.name.value_changed.connect(lambda: self._fill_signatory_title(self.name.text()))
         self.name.editingFinished.connect(lambda: self._fill_signatory_title(self.name.text()))
         form = FormWidget()
         form.add("name", _("Certified by"), self.name, 6, required=True)

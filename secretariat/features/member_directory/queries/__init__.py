@@ -8,12 +8,12 @@ from datetime import date
 from functools import cache, lru_cache
 from typing import Any
 
-from sqlalchemy import null, select, union_all
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import _
-from secretariat.core.text_normalization import name_key_from_normalized, normalize, search_key, town_key
+from secretariat.core.text_normalization import name_key_from_normalized, normalize, town_key
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
@@ -31,7 +31,6 @@ from secretariat.features.member_directory.rows import (
 from secretariat.features.members.models import (
     Category,
     College,
-    CompetenceDomain,
     Contact,
     ContactRole,
     Guardianship,
@@ -39,16 +38,17 @@ from secretariat.features.members.models import (
     HouseholdMember,
     Membership,
     Party,
-    PartyDomain,
-    PartyMerge,
-    PartyName,
 )
 from secretariat.features.members.queries import select_current_memberships, select_joined_members
 from secretariat.features.members.queries.addressees import MemberEmailResolver
 from secretariat.features.members.queries.dues_options import load_current_discounts, load_taken_activities
+from secretariat.features.members.queries.search_details import (
+    format_searchable_phone,
+    load_extra_search_data,
+    load_party_domains,
+)
 from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.age import is_adult
-from secretariat.features.members.rules.extra_fields import format_extra_value
 
 _FETCH_SIZE = 1_000
 
@@ -71,7 +71,7 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
     colleges = dict(session.execute(select(College.id, College.name)).all())
     counts = load_latest_headcounts(session, on)
     representative_names = load_representative_names(session, on)
-    search_texts, extras = _load_extra_search_data(session, on)
+    search_texts, extras = load_extra_search_data(session, on)
     mailboxes = MemberEmailResolver(session, on)
     tags = load_party_domains(session)
     taken_activities = load_taken_activities(session)
@@ -172,7 +172,7 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
         key = name_key_from_normalized(
             f"{number}\n{folded_name}\n{folded(short_name)}\n{folded(legal_form)}\n{folded_representative}\n{town(city)}\n"
             f"{postcode}\n{folded(departement)}\n{status_labels[member_status]}\n{folded(category)}\n{folded(college)}\n"
-            f"{siret}\n{ridet}\n{mails.lower()}\n{_format_searchable_phone(phone)}\n{_format_searchable_phone(mobile)}\n{folded_domains}\n"
+            f"{siret}\n{ridet}\n{mails.lower()}\n{format_searchable_phone(phone)}\n{format_searchable_phone(mobile)}\n{folded_domains}\n"
             f"{'' if headcount is None else headcount}\n{joined_on or ''}\n{search_texts.pop(id_, '')}\n"
             f"{folded(guardian)}\n{folded(' '.join(activities.values()))}"
         )
@@ -301,27 +301,6 @@ def load_representative_names(session: Session, on: date) -> dict[int, tuple[str
     return {id_: (name, folded) for id_, name, folded in session.execute(query).yield_per(_FETCH_SIZE)}
 
 
-def load_party_domains(session: Session) -> dict[int, tuple[tuple[str, ...], str]]:
-    """Return, by party id, the sorted names of its competence domains and their normalized search text."""
-    names = {
-        id_: (name, folded)
-        for id_, name, folded in session.execute(
-            select(CompetenceDomain.id, CompetenceDomain.name, CompetenceDomain.folded_name)
-        )
-    }
-    rank = {id_: position for position, id_ in enumerate(sorted(names, key=lambda id_: names[id_][1]))}
-    domain_ids: dict[int, list[int]] = defaultdict(list)
-    tag = PartyDomain.__table__.c
-    for party_id, domain_id in session.execute(select(tag.party_id, tag.domain_id)).yield_per(_FETCH_SIZE):
-        domain_ids[party_id].append(domain_id)
-
-    @cache
-    def get_names(ids: tuple[int, ...]) -> tuple[tuple[str, ...], str]:
-        return tuple(names[id_][0] for id_ in ids), " ".join(names[id_][1] for id_ in ids)
-
-    return {party_id: get_names(tuple(sorted(ids, key=rank.__getitem__))) for party_id, ids in domain_ids.items()}
-
-
 def load_member_counts(session: Session, on: date) -> MembershipCounts:
     """Compute the published membership figures as of a date: members, jobs, dues status, départements."""
     rows = session.execute(select_joined_members(on, Party.id, Party.departement, Membership.state)).all()
@@ -351,46 +330,3 @@ def _count_by_departement(
             members[departement] += 1
             jobs[departement] += headcounts.get(id_, 0)
     return tuple(DepartementCount(code=code, members=members[code], jobs=jobs[code]) for code in sorted(members))
-
-
-def _load_extra_search_data(session: Session, on: date) -> tuple[dict[int, str], dict[int, dict[str, Any]]]:
-    """Return (extra search text, custom field values), each by party id.
-
-    The text covers data that no column shows: contacts, notes, former names and numbers, and custom fields.
-    """
-    contact, person = Contact.__table__.c, Party.__table__.c
-    contacts_query = (
-        select(
-            contact.organisation_id,
-            person.folded_name,
-            person.email,
-            person.phone,
-            person.mobile,
-            contact.email,
-            contact.phone,
-        )
-        .join(Party.__table__, person.id == contact.person_id)
-        .where(contact.until.is_(None) | (contact.until >= on))
-    )
-    texts: dict[int, str] = {}
-    extras: dict[int, dict[str, Any]] = {}
-    for id_, name, email, phone, mobile, work_email, work_phone in session.execute(contacts_query).yield_per(
-        _FETCH_SIZE
-    ):
-        contact_details = {email.lower(): None, work_email.lower(): None} | {
-            _format_searchable_phone(number): None for number in (phone, mobile, work_phone) if number
-        }
-        texts[id_] = "\n".join((texts.get(id_, ""), name, *contact_details))
-    noted = select(person.id, person.notes, person.extra).where((person.notes != "") | (person.extra != {}))
-    names = select(PartyName.party_id, PartyName.name, null())
-    numbers = select(PartyMerge.kept_id, Membership.number, null()).where(Membership.party_id == PartyMerge.absorbed_id)
-    for id_, text, extra in session.execute(union_all(noted, names, numbers)).yield_per(_FETCH_SIZE):
-        texts[id_] = f"{texts.get(id_, '')}\n{search_key(text, *map(format_extra_value, (extra or {}).values()))}"
-        if extra:
-            extras[id_] = extra
-    return texts, extras
-
-
-def _format_searchable_phone(phone: str) -> str:
-    """Add the national form of a French number, so that 0549000000 finds +33549000000."""
-    return f"{phone}\n0{phone[3:]}" if phone.startswith("+33") else phone

@@ -18,6 +18,7 @@ from secretariat.features.meetings.rows import MeetingRow
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.member_directory.member_display_status import is_state_offered
 from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.member_directory.ui.name_choices import describe_member
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.commands import AdmitMembers, BulkChange
 from secretariat.features.members.rows import AdmissionSummary, BulkSummary
@@ -168,7 +169,7 @@ class BulkEditDialog(BulkCommandDialog):
         if setting.custom_fields:
             titles = [no_change, *((field.name, field.title) for field in setting.custom_fields)]
             form.add("custom_field", _("Custom field"), _build_combo(titles), 12)
-            names = {row.id: row.name for row in self.page.model.rows}
+            names = [describe_member(row) for row in self.page.model.rows]
             for custom_field in setting.custom_fields:
                 control = build_extra_field_widget(custom_field, names, lambda: setting.today)
                 help_text = _("Leave empty to erase the current values.")

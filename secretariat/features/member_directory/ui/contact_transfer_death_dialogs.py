@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from typing import Any
@@ -15,12 +14,12 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.identifier_validation import check_email
 from secretariat.core.roles import Permission
-from secretariat.core.text_normalization import name_key
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.merge_consequences import build_wrapped_label
+from secretariat.features.member_directory.ui.name_choices import describe_member
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.rules import PartyKind
-from secretariat.features.members.ui.shared.code_and_picker_fields import FormattedCodeEdit, MemberPickerField
+from secretariat.features.members.ui.shared.code_and_picker_fields import FormattedCodeEdit
 from secretariat.features.merge.commands import BecomeContact, ChangeFirm, RecordDeath
 from secretariat.features.merge.rows import ContactAffiliation, DepartureImpact
 from secretariat.ui import theme
@@ -47,6 +46,7 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel
+from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _STAYS, _FOLLOWS = "stays", "follows"
@@ -331,15 +331,12 @@ def _add_new_employer_fields(
     The ``before`` items are placed to the left of the organisation's card.
     """
     firms = {row.id: row for row in page.model.rows if row.kind is PartyKind.ORGANISATION and row.id != excluded_id}
-    counts = Counter(name_key(row.name) for row in firms.values())
-    names = {id_: row.name + f" ({row.number})" * (counts[name_key(row.name)] > 1) for id_, row in firms.items()}
 
     def describe_firm(id_: int) -> tuple[str, str]:
         return "ok", " · ".join(filter(None, (_("No. {number}", number=firms[id_].number), firms[id_].city)))
 
     unknown = N_("No record has this name. Choose an organisation from the list, or add it as a prospect first.")
-    field = MemberPickerField(names, unknown=unknown)
-    field.textChanged.connect(lambda _text: field.value_changed.emit(field.value()))  # also when it is completed
+    field = NamePicker(map(describe_member, firms.values()), unknown=unknown)
     card, avatar = Panel("soft", margins=(14, 6, 14, 6)), Avatar("?", 36, square=True)
     form.add_widget(wrap_layout(row(*before, (card, 1))))
     form_field = form.add(
@@ -356,7 +353,7 @@ def _add_new_employer_fields(
         avatar.set_name(firms[id_].name if id_ else "?")
         form_field.set_state(*(describe_firm(id_) if id_ else ("", "")))
 
-    field.value_changed.connect(show)
+    field.textChanged.connect(lambda: show(field.known_value()))
     form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: page.setting.today), 3, required=True)
     form.add_text("function", _("Function"), span=4)
     form.add("email", _("New e-mail"), FormattedCodeEdit(check_email), 5)

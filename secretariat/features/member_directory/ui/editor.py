@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
+from secretariat.core.name_matching import NameChoice
 from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import departement_label
 from secretariat.features.member_directory.rows import MemberRow
@@ -104,7 +105,7 @@ class MemberEditor(RecordEditor):
         self,
         context: UiContext,
         data: MemberEditorData,
-        names: Mapping[int, str],
+        names: Sequence[NameChoice[int]],
         *,
         members: Sequence[MemberRow] = (),
         extras: Mapping[str, QWidget] | None = None,

@@ -20,6 +20,7 @@ from secretariat.core.identifier_validation import (
     check_siret,
 )
 from secretariat.core.money import get_currency
+from secretariat.core.name_matching import NameChoice
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.member_directory.member_display_status import is_state_offered
@@ -41,7 +42,6 @@ from secretariat.features.members.rules import (
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL, SPONSOR, ExtraField, ExtraKind
 from secretariat.features.members.ui.shared.code_and_picker_fields import (
     FormattedCodeEdit,
-    MemberPickerField,
     OpenChoiceField,
     build_extra_field_widget,
     build_headcount_edit,
@@ -53,6 +53,7 @@ from secretariat.features.members.ui.shared.dues_option_fields import Activities
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 
@@ -69,7 +70,7 @@ class MemberForm(FormWidget):
     def __init__(
         self,
         data: MemberEditorData,
-        names: Mapping[int, str],
+        names: Sequence[NameChoice[int]],
         features: Collection[str],
         *,
         members: Sequence[MemberRow] = (),
@@ -79,7 +80,7 @@ class MemberForm(FormWidget):
         """Build the form.
 
         Args:
-            names: Member names by id, for the member pickers.
+            names: The members whom the name pickers offer.
             members: The listed members, from whom a housemate or a guardian is chosen.
             extras: Widgets to insert, by section key.
         """
@@ -150,7 +151,7 @@ class MemberForm(FormWidget):
         self._add_contact_fields("rep_", _("Direct line"))
         self.add_paragraphs("notes", _("Notes"), span=12)
 
-    def _add_organisation_section(self, names: Mapping[int, str]) -> None:
+    def _add_organisation_section(self, names: Sequence[NameChoice[int]]) -> None:
         data = self.data
         self.add_section(_("Identity"), rule=self._has_prospect_section)
         if not self._has_prospect_section:
@@ -165,9 +166,9 @@ class MemberForm(FormWidget):
         self.add("headcount_on", _("Headcount on"), DateEdit(DateTense.PAST, today=lambda: data.setting.today), 4)
         self._add_college_field(4)
         self._add_declared_fields(IDENTITY)
-        parent = MemberPickerField(names, hint=_("Type the beginning of its name"))
-        if data.detail is not None:
-            parent.set_stored_member(data.detail.parent_id, data.detail.parent)
+        parent = NamePicker(names)
+        if data.detail is not None and data.detail.parent_id is not None:
+            parent.add_choice(NameChoice(data.detail.parent_id, data.detail.parent))
         self.add("parent_id", _("Parent group"), parent, 8)
 
     def _add_everyday_person_fields(self, members: Sequence[MemberRow]) -> None:

@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, QSize
 from PySide6.QtWidgets import QLineEdit
 
-from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email
-from secretariat.core.text_normalization import normalize
+from secretariat.core.name_matching import NameChoice
 from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.member_directory.ui.name_choices import describe_member
 from secretariat.features.member_directory.ui.page_data import MemberEditorData
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rows import MemberDetail
@@ -22,39 +21,17 @@ from secretariat.features.members.rules.age import is_minor
 from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.features.members.ui.shared.code_and_picker_fields import (
     FormattedCodeEdit,
-    MemberPickerField,
     build_phone_edit,
 )
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.widgets.autocomplete import accept_suggestion_for_one_word
 from secretariat.ui.widgets.basic_controls import set_shown
+from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 if TYPE_CHECKING:
     from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 
 _NEW_GUARDIAN_KEYS = ("guardian_email", "guardian_phone")
-
-
-class GuardianPickerField(MemberPickerField):
-    """Pick a known person by name. For an unknown full name, the value is that name instead of an id."""
-
-    def checked_value(self) -> Any:
-        """Return the person's id, a new person's name, or None if empty. Raises ``UserError`` for a single word."""
-        try:
-            return super().checked_value()
-        except UserError:
-            words = sorted(normalize(self.text()).split())
-        if len(words) < 2:
-            raise UserError(N_("Type the first name and the family name."))
-        same_words = (id_ for id_, name in self._names.items() if sorted(normalize(name).split()) == words)
-        return next(same_words, self.text().strip())
-
-    def set_value(self, id_: Any) -> None:
-        if isinstance(id_, str):
-            self.setText(id_)
-        else:
-            super().set_value(id_)
 
 
 class HouseholdAndGuardianFields(QObject):
@@ -67,19 +44,16 @@ class HouseholdAndGuardianFields(QObject):
         detail = data.detail
         own_id = detail.id if detail else None
         self._persons = {row.id: row for row in members if row.kind is PartyKind.PERSON and row.id != own_id}
-        names = _build_unique_names(self._persons)
-        housemate = MemberPickerField(names, hint=_("Name of a member"))
-        guardians = {row.guardian_id: row.guardian for row in members if row.guardian_id not in (None, own_id)}
-        guardian = GuardianPickerField(guardians | names, hint=_("First name and family name"))
-        accept_suggestion_for_one_word(guardian)
+        choices = {id_: describe_member(row) for id_, row in self._persons.items()}
+        housemate = NamePicker(choices.values(), hint=_("Name of a member"))
+        for row in members:
+            if row.guardian_id is not None and row.guardian_id != own_id:
+                choices.setdefault(row.guardian_id, NameChoice(row.guardian_id, row.guardian))
+        guardian = NamePicker(choices.values(), Outsiders.ADDED, hint=_("First name and family name"))
         if detail is not None and detail.household:
-            housemate.set_stored_member(
-                detail.household[0].party_id, names.get(detail.household[0].party_id, detail.household[0].name)
-            )
+            housemate.add_choice(NameChoice(detail.household[0].party_id, detail.household[0].name))
         if detail is not None and detail.guardian is not None:
-            guardian.set_stored_member(
-                detail.guardian.party_id, names.get(detail.guardian.party_id, detail.guardian.name)
-            )
+            guardian.add_choice(NameChoice(detail.guardian.party_id, detail.guardian.name))
         housemate.setClearButtonEnabled(True)
         form.add("housemate_id", _("Same household as…"), housemate, 8, check=self._describe_household)
         form.add("guardian", _("Legal guardian"), guardian, 5, check=self._describe_guardian)
@@ -87,8 +61,8 @@ class HouseholdAndGuardianFields(QObject):
         form.add("guardian_phone", _("Guardian’s phone"), build_phone_edit(data.setting.territory), 3)
         for key in ("guardian", *_NEW_GUARDIAN_KEYS):
             form.fields[key].hide()
-        # The completer sets the text without an edit signal.
         housemate.textChanged.connect(self._on_housemate_changed)
+        self._housemate = housemate
         guardian.textChanged.connect(self.refresh)
         form.changed.connect(self._on_form_changed)
 
@@ -101,7 +75,7 @@ class HouseholdAndGuardianFields(QObject):
         """Fill a minor's empty guardian field with the housemate, or with that housemate's own guardian."""
         form, today = self._form, self._data.setting.today
         control, housemate = form.fields["guardian"].control, self._persons.get(form.value("housemate_id"))
-        assert isinstance(control, GuardianPickerField)
+        assert isinstance(control, NamePicker)
         if control.text() and (control.value() is None or control.value() != self._proposed_guardian_id):
             return
         guardian_id = None
@@ -133,7 +107,9 @@ class HouseholdAndGuardianFields(QObject):
         form = self._form
         field, housemate = form.fields["housemate_id"], self._persons.get(form.value("housemate_id"))
         field.set_state("")
-        if housemate is None or not field.control.hasFocus():
+        # A name that is still being typed may yet become somebody else's.
+        is_whole = self._housemate.text() in self._housemate.choices
+        if housemate is None or not is_whole or not field.control.hasFocus():
             return
         form.validate("housemate_id")
         self._propose_guardian()
@@ -162,14 +138,6 @@ class HouseholdAndGuardianFields(QObject):
 
     def _describe_guardian(self, guardian: int | str) -> tuple[str, str] | None:
         return ("help", _("This person will not be counted as a member.")) if isinstance(guardian, str) else None
-
-
-def _build_unique_names(persons: Mapping[int, MemberRow]) -> dict[int, str]:
-    """Return the names by party id, with the member number after those of namesakes."""
-    counts = Counter(row.sort_key for row in persons.values())
-    return {
-        id_: row.name if counts[row.sort_key] == 1 else f"{row.name} · {row.number}" for id_, row in persons.items()
-    }
 
 
 def open_guardian_dialog(page: BaseMembersPage, guardian: MemberDetail) -> FormDialog:

@@ -23,6 +23,7 @@ from secretariat.features.member_directory.ui.form_value_conversion import (
     build_member_form_values,
 )
 from secretariat.features.member_directory.ui.inspector import WIDE_WIDTH, WIDTH
+from secretariat.features.member_directory.ui.name_choices import describe_member
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.member_directory.ui.page_data import MemberEditorData, load_member_editor_data
 from secretariat.features.member_directory.ui.table_columns import WIDE_COLUMNS, build_member_columns
@@ -104,11 +105,11 @@ class MemberEditorController(QObject):
             self._remove_editor()
         else:
             self._reduce_columns()
-        names = {
-            row.id: row.name
+        names = [
+            describe_member(row)
             for row in page.model.rows
             if row.kind in (PartyKind.ORGANISATION, data.kind) and (data.detail is None or row.id != data.detail.id)
-        }
+        ]
         data = replace(data, is_prospect=data.is_new and (self._typed or {}).get("state") == State.PROSPECT)
         editor = MemberEditor(
             page.context, data, names, members=page.model.rows, extras=self._build_extra_widgets(data)

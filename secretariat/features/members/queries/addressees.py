@@ -36,6 +36,7 @@ from secretariat.features.members.models import (
 )
 from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids, select_deceased_ids
+from secretariat.features.members.queries.search_details import load_search_details
 from secretariat.features.members.rows import MemberAddressee, PayerRow
 from secretariat.features.members.rules import ENDED, AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_adult, is_minor
@@ -546,6 +547,7 @@ def load_payer_rows(session: Session) -> tuple[PayerRow, ...]:
     contacts = select(Contact.organisation_id, Party.name).join(Party, Party.id == Contact.person_id)
     for organisation_id, name in session.execute(contacts.where(Contact.until.is_(None)).order_by(Contact.position)):
         people[organisation_id].append(name)
+    details = load_search_details(session)
     return tuple(
         PayerRow(
             party_id=id_,
@@ -555,6 +557,7 @@ def load_payer_rows(session: Session) -> tuple[PayerRow, ...]:
             search_key=search_key(name, number, *people[id_], *others),
             people=tuple(people[id_]),
             has_left=bool(is_gone),
+            details=details.get(id_, ""),
         )
         for id_, number, name, sort_key, is_gone, *others in session.execute(query)
     )

@@ -6,12 +6,12 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QSize, Qt
-from PySide6.QtWidgets import QLineEdit
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, get_choice_labels
 from secretariat.core.identifier_validation import check_email
+from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.core.text_normalization import is_same_name
@@ -25,10 +25,10 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button, label
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import EnumField
+from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -38,28 +38,11 @@ if TYPE_CHECKING:
     from secretariat.application import Application
 
 
-class RequesterField(QLineEdit):
-    """Enter a known person, with completion, or any other name, since anybody may ask."""
-
-    def __init__(self, people: Sequence[DataSubjectRow]) -> None:
-        super().__init__()
-        self._people = {format_requester(person): person for person in people}
-        self.setCompleter(make_completer(list(self._people), self))
-
-    def find_matches(self) -> list[DataSubjectRow]:
-        """Return the people whose label or full name equals the typed text."""
-        text = self.text().strip()
-        chosen = self._people.get(text)
-        return [chosen] if chosen else [person for person in self._people.values() if is_same_name(text, person.name)]
-
-    def check(self, _text: object) -> tuple[str, str] | None:
-        """Return the (level, message) hint that shows which person was recognised."""
-        matches = self.find_matches()
-        if len(matches) > 1:
-            return "error", _("Several people match “{text}”. Choose one from the list.", text=self.text().strip())
-        if matches:
-            return "ok", " · ".join(filter(None, (matches[0].standing, matches[0].organisation, matches[0].email)))
+def _describe_requester(person: DataSubjectRow | str) -> tuple[str, str]:
+    """Return the hint that shows which person was recognised. Any other name is valid, since anybody may ask."""
+    if isinstance(person, str):
         return "warning", _("No record has this name. The request will be recorded anyway.")
+    return "ok", " · ".join(filter(None, (person.standing, person.organisation, person.email)))
 
 
 def format_requester(person: DataSubjectRow) -> str:
@@ -77,14 +60,16 @@ def open_data_request_dialog(
     """Open a dialog to add a GDPR request by ``person`` or one of ``people``, or to edit ``row``."""
     context = page.context
     form = FormWidget(context)
-    privacy, requester_field = context.opened.privacy, RequesterField(people)
+    privacy = context.opened.privacy
+    choices = (NameChoice(known, known.name, format_requester(known), known.number) for known in people)
+    requester_field = NamePicker(choices, Outsiders.AS_TYPED)
 
     def build_deadline_hint(day: Any) -> tuple[str, str] | None:
         last = compute_answer_deadline(day, is_extended=row is not None and form.value("is_extended")) if day else None
         return ("ok", _("Answer by {date}", date=locale_formatting.format_date(last))) if last else None
 
     if row is None:
-        form.add("name", _("Requester"), requester_field, 6, required=True, check=requester_field.check)
+        form.add("name", _("Requester"), requester_field, 6, required=True, check=_describe_requester)
     form.add(
         "kind", _("Request"), EnumField(DataSubjectRight, get_choice_labels(DataSubjectRight)), 6 if row is None else 7
     )
@@ -112,7 +97,7 @@ def open_data_request_dialog(
     def build_command(values: dict[str, Any]) -> SaveDataRequest:
         if row is not None:
             return SaveDataRequest(id=row.id, version=row.version, person_id=row.person_id, name=row.name, **values)
-        requester = next(iter(requester_field.find_matches()), None)
+        requester = requester_field.known_value()
         if requester is not None:  # a person without a record is later matched by name and e-mail
             values = values | {
                 "name": requester.name,
@@ -142,7 +127,10 @@ def open_data_request_dialog(
             )
 
         dialog.footer.insertWidget(0, button(_("Delete the request"), "quiet", icon="trash", on=remove))
-    defaults = {"name": format_requester(person) if person else "", "received_on": context.today()}
+    defaults = {
+        "name": next((known for known in people if person and known.id == person.id), None),
+        "received_on": context.today(),
+    }
     dialog.begin({key: getattr(row, key) for key in form.fields} if row is not None else defaults)
     form.validate("received_on")
     return dialog

@@ -14,12 +14,15 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, get_choice_labels
 from secretariat.core.locale_formatting import format_date, format_long_date, format_number, format_short_date
 from secretariat.core.money import get_currency
+from secretariat.core.name_matching import NameChoice
 from secretariat.core.text_normalization import is_same_name
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
 from secretariat.features.committees.rules import JOINABLE_KINDS
-from secretariat.features.committees.ui.shared.person_field import CommitteePersonField, format_person_choice
+from secretariat.features.committees.ui.shared.person_choices import (
+    build_person_picker,
+)
 from secretariat.features.members.rows import PayerRow
-from secretariat.features.members.ui.shared.member_search_field import PayerEdit, format_payer_label
+from secretariat.features.members.ui.shared.member_choices import build_payer_picker
 from secretariat.features.projects import text as projects_text
 from secretariat.features.projects.commands import (
     THRESHOLD_FIELDS,
@@ -49,7 +52,8 @@ from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit, ValueEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
-from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
+from secretariat.ui.widgets.name_picker import Outsiders, build_text_picker
+from secretariat.ui.widgets.tag_and_town_fields import NamesEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _MARK_ERROR = N_("Enter a whole score from 0 to 5.")
@@ -66,16 +70,6 @@ class ScoreEdit(ValueEdit[Decimal]):
 
     def _format(self, value: Decimal) -> str:
         return format_number(value)
-
-
-class CarrierEdit(PayerEdit):
-    """Choose the carrying member, resolving the name again when a draft is restored."""
-
-    def setText(self, text: str | None) -> None:
-        """Set the text and select the payer whose label matches it, if any."""
-        super().setText(text)
-        if self._chosen is None or text != format_payer_label(self._chosen):
-            self._chosen = next((payer for payer in self._payers if format_payer_label(payer) == text), None)
 
 
 class ProjectForms:
@@ -103,8 +97,12 @@ class ProjectForms:
         With ``is_copy``, the form creates a new project for another call.
         """
         members, territory = choices
-        form, carrier, call, loaded = FormWidget(), CarrierEdit(), QLineEdit(), self._loaded
-        carrier.set_payers(members)
+        form = FormWidget()
+        call = QLineEdit()
+        loaded = self._loaded
+        carrier = build_payer_picker(members)
+        if project is not None:
+            carrier.add_choice(NameChoice(project.carrier_id, project.carrier))
         closings = {
             other.call_title: other.closes_on
             for other in loaded.projects
@@ -136,7 +134,7 @@ class ProjectForms:
         form.add(
             "partners",
             _("Partners"),
-            TagsEdit(suggestions=[member.name for member in members], name=_("Partners")),
+            NamesEdit(build_text_picker(member.name for member in members), name=_("Partners")),
             help=_("Members or other organisations"),
         )
         form.add("budget", _("Budget"), self._build_money_edit(), 4)
@@ -169,16 +167,13 @@ class ProjectForms:
             then=then,
             draft=f"project:{existing.id}" if existing else f"project:new:{project.id if project else ''}",
         )
-        if project is not None and not carrier.text():
-            carrier.show_payer(project.carrier_id, project.carrier, "")
 
     def open_rapporteurs_form(self, project: ProjectRow, people: Sequence[CommitteePersonChoice]) -> None:
         """Open the form that appoints a project's two reviewers among ``people``."""
         form, values = FormWidget(), dict[str, Any]()
         field_titles = {"first_id": _("First rapporteur"), "second_id": _("Second rapporteur")}
         for (key, title), review in zip(field_titles.items(), (*project.reviews, None, None), strict=False):
-            field = CommitteePersonField()
-            field.set_choices(people)
+            field = build_person_picker(people)
             form.add(key, title, field, 6, missing=_("Choose a person of the list: a project has two rapporteurs."))
             values[key] = next((person for person in people if review and person.person_id == review.person_id), None)
         form.add_widget(
@@ -284,11 +279,11 @@ class ProjectForms:
             form.add("held_on", _("Day"), self._build_date_edit(DateTense.COMING), 3),
             form.add("starts", _("Hour"), TimeEdit(), 3),
         )
-        people_by_label = {format_person_choice(person): person for person in people}
+        picker = build_person_picker(people, Outsiders.ADDED)
         members_field = form.add(
             "members",
             _("Committee members"),
-            TagsEdit(suggestions=list(people_by_label), name=_("Committee members")),
+            NamesEdit(picker, name=_("Committee members")),
             help=_("This committee has no member yet. Choose people in the list, or type the name of an outsider."),
         )
         seated_ids = {committee.id for committee in committees if committee.sitting_count}
@@ -304,7 +299,7 @@ class ProjectForms:
 
         def find_person(text: str) -> CommitteePersonChoice | str:
             namesakes = (person for person in people if is_same_name(person.name, text))
-            return people_by_label.get(text) or next(namesakes, text)
+            return picker.choices[text].value if text in picker.choices else next(namesakes, text)
 
         def build_command(typed: dict[str, Any]) -> ScheduleProjectReview:
             members = tuple(map(find_person, typed["members"])) if is_committee_empty() else ()

@@ -22,7 +22,10 @@ from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
-from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
+from secretariat.features.committees.ui.shared.person_choices import (
+    build_person_picker,
+    describe_person,
+)
 from secretariat.features.events.rows import EventRow
 from secretariat.features.volunteering.commands import SaveHours, SetHourRate
 from secretariat.features.volunteering.rows import (
@@ -393,13 +396,11 @@ class HoursEditor(RecordEditor):
         self._entry: HoursRow | None = None
         self._today = date.today()
         self._events: dict[int, EventRow] = {}
-        self.person, self.body_field, self.event_field = (
-            CommitteePersonField(),
-            ComboField([(None, "—")]),
-            ComboField([(None, "—")]),
-        )
+        self.person = build_person_picker()
+        self.body_field = ComboField([(None, "—")])
+        self.event_field = ComboField([(None, "—")])
         form = FormWidget()
-        form.add("person", _("Person"), self.person, required=True, check=self.person.check)
+        form.add("person", _("Person"), self.person, required=True)
         self.day = DateEdit(DateTense.PAST, today=lambda: self._today)
         form.add("given_on", _("Day"), self.day, 6, required=True)
         form.add("minutes", _time_title(), DurationEdit(), 6, required=True, help=_("For example 2 h 30 or 45 min"))
@@ -437,9 +438,9 @@ class HoursEditor(RecordEditor):
                 organisation=entry.organisation,
                 search_key="",
             )
-            people = [*people, chosen]
+            people = people if chosen in people else [*people, chosen]
             values = {key: getattr(entry, key) for key in self.form.fields} | {"person": chosen}
-        self.person.set_choices(people)
+        self.person.set_choices(map(describe_person, people))
         name = f"hours:{entry.id}" if entry else "hours:new"
         self.begin(values, title=_("Edit the hours") if entry else _("Record hours"), draft_name=name)
 

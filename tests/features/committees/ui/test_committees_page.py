@@ -15,9 +15,9 @@ from secretariat.application import Application
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 from secretariat.features.committees.ui.page import CommitteesPage
-from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.widgets.name_picker import NamePicker
 from tests.helpers.services.meetings_sample import MeetingSample
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.meetings import Settle, app, context, notice_texts, sample, settle  # noqa: F401
@@ -40,7 +40,7 @@ def test_a_mandate_is_typed_with_the_person_found_by_organisation(
     page.new_mandate()
     editor = page.mandate_editor
     person = editor.form.fields["person"].control
-    assert isinstance(person, CommitteePersonField)
+    assert isinstance(person, NamePicker)
     person.setText("abeille")
     editor.form.set_values({"function": MandateFunction.PRESIDENT, "title": "Présidente"})
     assert_accessible(page)
@@ -63,7 +63,7 @@ def test_nobody_of_that_name_is_said_beside_the_field(
     page.new_mandate()
     editor = page.mandate_editor
     person = editor.form.fields["person"].control
-    assert isinstance(person, CommitteePersonField)
+    assert isinstance(person, NamePicker)
     person.setText("Personne de ce nom")
     editor.submit()
     settle()
@@ -98,7 +98,7 @@ def test_a_second_seat_is_refused_in_the_form(page: CommitteesPage, app: Applica
     page.new_mandate()
     editor = page.mandate_editor
     person = editor.form.fields["person"].control
-    assert isinstance(person, CommitteePersonField)
+    assert isinstance(person, NamePicker)
     person.set_value(choice)
     editor.submit()
     assert editor.form.invalid_keys() == ("starts_on",)

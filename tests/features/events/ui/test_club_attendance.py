@@ -100,8 +100,6 @@ def test_the_start_of_a_name_is_suggested_before_a_registered_persons_middle(
     assert [link.text() for link in check_in.typing_suggestions.links if link.isVisible()] == ["Catherine Bertin"]
     hands.press("Return")
     screen.settle()
-    hands.press("Return")
-    screen.settle()
     assert list_present(app, concert) == ["Catherine Bertin"]
 
 

@@ -63,7 +63,8 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     assert president.value().name == "Anne Allain"
     president.setText("Anne")
     assert president.value() is None
-    assert "Plusieurs" in president.check(None)[1]
+    dialog.form.validate("person_0")
+    assert "Plusieurs" in fields["person_0"].message
     president.setText("Anne Dupont")
     assert president.value() == "Anne Dupont"
     president.clear()

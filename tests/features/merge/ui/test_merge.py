@@ -177,7 +177,7 @@ def test_among_several_firms_the_list_stays_and_the_chosen_one_is_told_at_once(
     asked, top = form.fields["organisation_id"], form.fields["since"].y()
     hands.type("e")
     form.validate("organisation_id")
-    assert "incomplet" in asked.message
+    assert "Plusieurs" in asked.message
     hands.press("Return")
     assert asked.control.completer().popup().isVisible()
     hands.press("Down", "Return")

@@ -15,7 +15,7 @@ from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-from secretariat.features.members.ui.shared.member_search_field import format_payer_label
+from secretariat.features.members.ui.shared.member_choices import format_payer_label
 from secretariat.features.projects.queries import load_examined_between
 from secretariat.features.projects.routes import LabelRulesRoute, ProjectRoute
 from secretariat.features.projects.rules import Opinion, ProjectStage

@@ -6,7 +6,7 @@ import pytest
 from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from secretariat.core.routes import DuesRoute, MembersRoute, Route
-from secretariat.features.members.ui.shared.member_search_field import PayerEdit
+from secretariat.features.members.ui.shared.member_choices import build_payer_picker, describe_payer
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -83,11 +83,11 @@ def test_a_member_is_found_by_somebody_who_belongs_to_it_and_nobody_is_said(
     assert opened.context.app is not None
     payer = next(row for row in opened.context.app.dues.payers() if row.people)
     person = payer.people[0]
-    field = PayerEdit()
-    field.set_payers(opened.context.app.dues.payers())
-    field.textEdited.emit(person)
-    assert field._suggestions.stringList()[0] == f"{person} — {payer.name} · {payer.number}"
-    field.textEdited.emit("xyzxyzxyz")
-    assert field._suggestions.stringList() == ["Aucune personne trouvée"]
-    assert not field._suggestions.flags(field._suggestions.index(0))
+    field = build_payer_picker()
+    field.set_choices(map(describe_payer, opened.context.app.dues.payers()))
+    field.insert(person)
+    assert field.suggestions.stringList()[0] == f"{person} — {payer.name} · {payer.number}"
+    field.insert("xyzxyzxyz")
+    assert field.suggestions.stringList() == ["Aucune personne trouvée"]
+    assert not field.suggestions.flags(field.suggestions.index(0))
     assert field.value() is None

@@ -9,18 +9,21 @@ from typing import Any
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import PROTOCOL_ORDER, CommitteeKind, MandateFunction, format_mandate_title
-from secretariat.features.committees.ui.shared.person_field import OfficerField
+from secretariat.features.committees.ui.shared.person_choices import (
+    announce_new_person,
+    build_person_picker,
+)
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _MAIN_OFFICES = (MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY)
@@ -40,7 +43,7 @@ class OfficersForm(FormWidget):
     ) -> None:
         super().__init__()
         self._main_offices = _MAIN_OFFICES if has_offices else ()
-        self.person_fields: dict[str, OfficerField] = {}
+        self.person_fields: dict[str, NamePicker[CommitteePersonChoice]] = {}
         self.initial_values: dict[str, Any] = {}
         by_id = {person.person_id: person for person in people}
         others = [(office, by_id[person_id]) for office, person_id in proposed if person_id in by_id]
@@ -62,14 +65,16 @@ class OfficersForm(FormWidget):
         self._show_rows()
 
     def _add_person(self, key: str, title: str, people: Sequence[CommitteePersonChoice], span: int) -> None:
-        field = self.person_fields[key] = OfficerField()
-        field.set_choices(people)
-        self.add(key, title, field, span, check=field.check)
-        field.textChanged.connect(lambda: self._announce_new_person(key))
+        field = build_person_picker(people, Outsiders.ADDED)
+        field.lists_on_click = True
+        self.person_fields[key] = field
+        self.add(key, title, field, span, check=announce_new_person)
+        for signal in (field.textChanged, field.value_changed):
+            signal.connect(lambda: self._announce_new_person(key))
 
     def _announce_new_person(self, key: str) -> None:
-        """Say while typing that the name is new, so that no message moves the form under a click."""
-        if self.person_fields[key].new_name():
+        """Say at once that the name is new, so that no message moves the form under a click."""
+        if self.person_fields[key].outsider():
             self.validate(key)
         else:
             self.fields[key].set_state("")
@@ -89,19 +94,16 @@ class OfficersForm(FormWidget):
         return [(office, person) for office, person in rows if person]
 
     def build_command(self, values: dict[str, Any], body_id: int | None = None) -> NameOfficers:
-        """Build the command. Raises ``ValidationError`` for an unknown single word, or an ambiguous name."""
-        errors = {
-            key: UserError("{problem}", problem=problem[1])
-            for key, field in self.person_fields.items()
-            if (problem := field.check(values[key])) and problem[0] == "error"
-        }
-        if errors:
-            raise ValidationError(errors)
         officers = tuple(
             (office, person if isinstance(person, str) else person.person_id)
             for office, person in self.list_rows(values)
         )
-        return NameOfficers(officers=officers, body_id=body_id)
+        organisation_ids = {
+            person.person_id: person.organisation_id
+            for _office, person in self.list_rows(values)
+            if not isinstance(person, str)
+        }
+        return NameOfficers(officers=officers, organisation_ids=organisation_ids, body_id=body_id)
 
 
 def find_page(widget: QWidget) -> Page:

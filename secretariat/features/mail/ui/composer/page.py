@@ -61,6 +61,7 @@ from secretariat.features.mail.ui.shared.recipients import (
     format_exclusion_reason,
 )
 from secretariat.features.members.rules import Channel
+from secretariat.features.members.ui.shared.member_choices import describe_payer
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -257,7 +258,7 @@ class MailComposerPage(BaseComposerPage):
             [(template_type.name, _(template_type.label)) for template_type in text.kinds or (text.template,)],
             text.kind,
         )
-        self.list.member_picker.set_payers(loaded.members)
+        self.list.member_picker.set_choices(map(describe_payer, loaded.members))
         self.list.show_recipients(text.detail_title)
         if before is None:  # do not keep the row selected for the previous correspondence
             self.list.table.selectRow(0)

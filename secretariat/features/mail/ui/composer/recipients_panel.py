@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 
 from PySide6.QtCore import QModelIndex, QPoint, QTimer, Signal
 from PySide6.QtWidgets import QFrame
 
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
+from secretariat.core.name_matching import NameChoice, NameMatches
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.ui.shared.delivery_status_text import CHANNEL_ICONS
 from secretariat.features.mail.ui.shared.recipients import (
@@ -21,7 +24,6 @@ from secretariat.features.mail.ui.shared.recipients import (
     format_exclusion_reason,
 )
 from secretariat.features.members.rules import Channel
-from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -36,6 +38,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
@@ -92,6 +95,36 @@ def build_recipient_columns(recipients: RecipientSelection, detail_title: str) -
         sign=lambda row: next((CHANNEL_ICONS[channel] for channel in recipients.get_channels(row)), ""),
     )
     return (checkbox_column(recipients.is_selected), name, *((detail,) if detail_title else ()), channel_column)
+
+
+class _RecipientPicker(NamePicker[int]):
+    """Choose a member or, with ``accepts_addresses``, a whole e-mail address, which ``address_chosen`` carries."""
+
+    address_chosen = Signal(str)
+    accepts_addresses = False
+
+    def __init__(self) -> None:
+        super().__init__(hint=_("Name or number"))
+
+    def outsider(self) -> str:
+        with suppress(InvalidIdentifierError):
+            return check_email(self.text()) if self.accepts_addresses else ""
+        return ""
+
+    def format_outsider_line(self, text: str) -> str:
+        return _("Write to {name}", name=text) if self.outsider() else ""
+
+    def _match(self) -> NameMatches[int]:
+        # The member whose record holds this address may receive mail at another one.
+        return NameMatches() if self.outsider() else super()._match()
+
+    def _choose(self, chosen: NameChoice[int] | str) -> None:
+        if isinstance(chosen, str):
+            address = self.outsider()
+            self.clear()
+            self.address_chosen.emit(address)
+        else:
+            super()._choose(chosen)
 
 
 class RecipientsTable(CheckableTableView):
@@ -153,7 +186,7 @@ class RecipientsPanel(QFrame):
         for key, text in (("all", _("Everybody")), ("email", _("E-mail")), ("paper", _("Paper"))):
             self.chips.add_state(key, text)
         self.search = SearchField(_("Name, number, address"))
-        self.member_picker = PayerEdit()
+        self.member_picker = _RecipientPicker()
         self.table = RecipientsTable(recipients)
         self.excluded_panel = ExcludedRecipientsPanel()
         self._reason = ElidedLabel("", "strong")
@@ -257,7 +290,7 @@ class RecipientsPanel(QFrame):
     def _add(self, party_id: int | None) -> None:
         if party_id is not None:
             QTimer.singleShot(0, self.member_picker, self.member_picker.clear)  # it stays open for the next name
-            self.added.emit(party_id, self.member_picker.person)
+            self.added.emit(party_id, self.member_picker.matched_alias)
 
     def show_all(self) -> bool:
         """Close the search, member picker or exclusion list; return whether one was open."""

@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QTimer, Signal
-from PySide6.QtWidgets import QLineEdit, QMenu, QWidget
+from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, ngettext
@@ -21,7 +21,6 @@ from secretariat.features.meetings.voting.rules.enums import METHOD_LABELS, Vote
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -34,6 +33,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.name_picker import build_text_picker
 
 
 class RecusalPanel(CardPanel):
@@ -218,8 +218,7 @@ def ask_amendment(
     dialog.form.add_paragraphs(
         "text", _("Text put to the vote"), required=True, help=_("The original text will also appear in the minutes.")
     )
-    author = QLineEdit()
-    author.setCompleter(make_completer(sorted(known_names, key=build_name_sort_key), author, _("Proposals")))
+    author = build_text_picker(sorted(known_names, key=build_name_sort_key))
     author.editingFinished.connect(lambda: author.setText(complete_names(author.text(), known_names)))
 
     def validate_author(typed: str) -> tuple[str, str] | None:

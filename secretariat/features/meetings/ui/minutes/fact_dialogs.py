@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.core.date_parsing_and_holidays import DateTense, find_nearest_datetime
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
+from secretariat.core.name_matching import NameChoice
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import read_attachment_file
@@ -43,9 +44,9 @@ from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDia
 from secretariat.features.members.rules import Channel
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.name_picker import NamePicker, build_text_picker
 
 _MOVEMENT_OPTIONS = {
     "room": (MovementKind.ARRIVED, ParticipationMode.ROOM, N_("Arrives in the room")),
@@ -96,9 +97,7 @@ class MinutesLocation:
 
     def build_person_field(self) -> QLineEdit:
         """Build a text field that completes the names of the meeting's possible speakers."""
-        field = QLineEdit()
-        field.setCompleter(make_completer([speaker.name for speaker in self.page.speakers.all], field, _("Proposals")))
-        return field
+        return build_text_picker(speaker.name for speaker in self.page.speakers.all)
 
     def resolve_full_name(self, key: str, typed: str) -> str:
         """Expand a single word to the full name of the only matching speaker, e.g. « morel » to Camille Morel.
@@ -118,39 +117,33 @@ def open_movement_dialog(location: MinutesLocation, movement_id: int | None = No
     """Open a dialog to add a forgotten arrival or departure, or to correct ``movement_id``."""
     detail, writing = location.page.live_meeting, location.context.opened.minutes
     existing = next((movement for movement in detail.movements if movement.id == movement_id), None)
-    people = {
-        f"{elector.name} ({elector.representative})" if elector.representative else elector.name: elector.party_id
+    people = [
+        NameChoice(
+            elector.party_id,
+            elector.name,
+            f"{elector.name} ({elector.representative})" if elector.representative else elector.name,
+            elector.number,
+            (elector.representative,),
+        )
         for elector in detail.electors
-    }
+    ]
     dialog = location.build_dialog(_("Arrival or departure"), _("The quorum of later votes will be recalculated."), 340)
-    name_field, movement_field = QLineEdit(), ComboField([(key, _(step[2])) for key, step in _MOVEMENT_OPTIONS.items()])
-    name_field.setCompleter(make_completer(list(people), name_field, _("Proposals")))
+    name_field = NamePicker(people, unknown=N_("Nobody on the roll has this name."))
+    movement_field = ComboField([(key, _(step[2])) for key, step in _MOVEMENT_OPTIONS.items()])
     dialog.form.add("who", _("Who"), name_field, required=True)
     dialog.form.add("step", _("What happened"), movement_field, 7)
     dialog.form.add_time("at", _("Hour"), span=5, required=True)
 
-    def find_party_ids(typed: str) -> list[int]:
-        words = [name_key(word) for word in typed.split()]
-        matches = [party_id for name, party_id in people.items() if all(word in name_key(name) for word in words)]
-        return [people[typed]] if typed in people else matches
-
-    def preselect_movement(typed: str) -> None:
-        if existing is None and typed.strip() and len(ids := find_party_ids(typed)) == 1:
+    def preselect_movement() -> None:
+        if existing is None and (party_id := name_field.known_value()) is not None:
             moment = detail.snapshot(location.at)
-            movement_field.set_value("left" if ids[0] in {*moment.present, *moment.guests} else "room")
+            movement_field.set_value("left" if party_id in {*moment.present, *moment.guests} else "room")
 
     def build_command(values: dict[str, Any]) -> CorrectMovement:
-        if len(ids := find_party_ids(values["who"])) != 1:
-            message = (
-                N_("Several people have this name. Choose from the list.")
-                if ids
-                else N_("Nobody on the roll has this name.")
-            )
-            raise ValidationError({"who": UserError(message)})
         kind, mode, _text = _MOVEMENT_OPTIONS[values["step"]]
         return CorrectMovement(
             meeting_id=location.meeting_id,
-            party_id=ids[0],
+            party_id=values["who"],
             kind=kind,
             mode=mode,
             movement_id=movement_id,
@@ -160,9 +153,8 @@ def open_movement_dialog(location: MinutesLocation, movement_id: int | None = No
 
     values: dict[str, Any] = {"at": location.to_local_time(existing.at if existing else location.at), "step": "room"}
     if existing is not None:
-        values["who"] = next(
-            (name for name, party_id in people.items() if party_id == existing.party_id), existing.name
-        )
+        name_field.add_choice(NameChoice(existing.party_id, existing.name))
+        values["who"] = existing.party_id
         values["step"] = "left" if existing.kind is MovementKind.LEFT else existing.mode.value
         location.watch(dialog, lambda page: [row for row in page.live_meeting.movements if row.id == movement_id])
         dialog.add_secondary_action(_("Delete from the minutes"), partial(writing.remove_movement, existing.id))

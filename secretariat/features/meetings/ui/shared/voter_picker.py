@@ -12,6 +12,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.name_matching import starts_distinct_words
 from secretariat.core.signed_qr_codes import (
     CodeStatus,
     PrintedCode,
@@ -157,11 +158,7 @@ class VoterSearchIndex:
             return False
         first, typed = results[0], sorted(parse_search_terms(text), key=len, reverse=True)
         name_words = [split_words(first.name)]
-        name = (
-            first.name
-            if all(_consume_prefix(name_words, piece) for piece in typed)
-            else first.representative or first.name
-        )
+        name = first.name if starts_distinct_words(typed, name_words) else first.representative or first.name
         others = [other_name for other in results[1:] for other_name in (other.name, other.representative)]
         if name_key(name) in map(name_key, others):
             return True
@@ -200,23 +197,7 @@ class VoterSearchIndex:
 
     def _has_words(self, index: int, typed: tuple[str, ...]) -> bool:
         """Return whether each typed word starts a different word of an entry."""
-        remaining = list(self._entries[index].names)
-        return all(_consume_prefix(remaining, piece) for piece in sorted(typed, key=len, reverse=True))
-
-
-def _consume_prefix(names: list[tuple[str, ...]], piece: str) -> bool:
-    """Remove from ``names`` the run of words that starts with ``piece``; return whether one was found."""
-    for index, name in enumerate(names):
-        for start in range(len(name)):
-            together = ""
-            for end in range(start, len(name)):
-                together += name[end]
-                if together.startswith(piece):
-                    names[index : index + 1] = [name[:start], name[end + 1 :]]
-                    return True
-                if not piece.startswith(together):
-                    break
-    return False
+        return starts_distinct_words(typed, self._entries[index].names)
 
 
 def _list_splits(word: str) -> list[tuple[str, ...]]:

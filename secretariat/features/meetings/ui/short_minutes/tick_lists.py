@@ -11,15 +11,14 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.committees.rows import CommitteePersonChoice
-from secretariat.features.committees.ui.shared.person_field import OfficerField
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.short_minutes.documents import format_followed_heading, format_office
 from secretariat.features.meetings.short_minutes.rows import FollowedTask, ListedPerson, ShortMinutes
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import button, clear_layout, label, row, with_accessible_name
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 _MAX_BOX_TEXT = 70
@@ -74,7 +73,7 @@ class PersonTick(QWidget):
         )
 
 
-class _GuestField(OfficerField):
+class _GuestField(NamePicker[CommitteePersonChoice]):
     cancelled = Signal()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
@@ -97,11 +96,12 @@ class AttendanceTicks(QWidget):
         self.ticks: list[PersonTick] = []
         self._flow = FlowLayout(self, spacing=6)
         self.add_guest = button(pgettext("attendance", "Guest"), "link", icon="plus", compact=True, on=self._ask_guest)
-        self.guest = with_accessible_name(_GuestField(), _("Guest’s name"), width=220)
+        self.guest = with_accessible_name(_GuestField(outsiders=Outsiders.AS_TYPED), _("Guest’s name"), width=220)
         for widget in (_make_heading(_("People present:")), self.add_guest, self.guest):
             self._flow.addWidget(widget)
         self.guest.hide()
         self.guest.editingFinished.connect(self._add_guest)
+        self.guest.value_changed.connect(self._add_guest)
         self.guest.cancelled.connect(self._close_guest)
 
     def show_people(self, people: tuple[ListedPerson, ...], *, allows_proxies: bool) -> None:
@@ -144,11 +144,12 @@ class AttendanceTicks(QWidget):
         self.guest.hide()
 
     def _add_guest(self) -> None:
-        choice, name = self.guest.value(), collapse_spaces(self.guest.text())
-        if not name:
+        choice = self.guest.known_value()
+        name = self.guest.outsider()
+        if choice is None and not name:
             return
         guest = ListedPerson(name=name, is_guest=True)
-        if isinstance(choice, CommitteePersonChoice) and " " in name:  # a first name alone may be anybody's
+        if choice is not None:
             guest = replace(guest, name=choice.name, party_id=choice.person_id)
         self._close_guest()
         if all(person.key != guest.key for person in self._people):

@@ -21,6 +21,7 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, format_members_question
+from secretariat.features.committees.ui.shared.person_choices import describe_person
 from secretariat.features.meetings.routes import MinuteBookRoute, SendShortMinutesRoute
 from secretariat.features.meetings.short_minutes.documents import format_document_title, format_file_stem
 from secretariat.features.meetings.short_minutes.rows import MinutesBody, ShortMinutesPage
@@ -143,7 +144,9 @@ class ShortMinutesView(Page):
         self.followed.edited.connect(lambda tasks: self._edit(followed=tasks))
         self.people.choices_requested.connect(
             lambda: act(
-                self.context, lambda _p: self._app.committees.person_choices(), on_done=self.people.guest.set_choices
+                self.context,
+                lambda _p: self._app.committees.person_choices(),
+                on_done=lambda people: self.people.guest.set_choices(map(describe_person, people)),
             )
         )
 

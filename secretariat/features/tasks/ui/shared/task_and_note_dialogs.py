@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import NOTHING, format_short_date
+from secretariat.core.name_matching import NameChoice
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.tasks.commands import EditNote, EditObjective, SaveTask
@@ -29,35 +30,21 @@ from secretariat.features.tasks.rules.task_extraction_from_notes import split_du
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
-from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.name_picker import NamePicker, build_text_picker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _TASK_DIALOG_SIZE, _UNFOLDED_SIZE = QSize(600, 360), QSize(600, 570)
 
 
-class ColleagueField(QComboBox):
-    """Choose or type the assignee of a task; an empty value means everybody."""
-
-    value_changed = Signal(str)
-
-    def __init__(self, colleagues: Sequence[str]) -> None:
-        super().__init__()
-        self.setEditable(True)
-        self.setInsertPolicy(QComboBox.InsertPolicy.NoInsert)
-        self.addItems([*colleagues, _("Everybody")])
-        self.setCompleter(make_completer(colleagues, self, _("For whom")))
-        self.editTextChanged.connect(self.value_changed)
-
-    def value(self) -> str:
-        return "" if self.currentText() == _("Everybody") else self.currentText().strip()
-
-    def set_value(self, name: str | None) -> None:
-        """Show the colleague's name, or "Everybody" if there is none."""
-        self.setCurrentIndex(self.findText(name or _("Everybody")))
-        self.setEditText(name or _("Everybody"))
+def build_colleague_picker(colleagues: Sequence[str]) -> NamePicker[str]:
+    """Build the field for the assignee of a task; an empty value means everybody."""
+    picker = build_text_picker(colleagues, _("Everybody"))
+    picker.add_choice(NameChoice("", _("Everybody")))
+    picker.lists_on_click = True
+    return picker
 
 
 class _ObjectiveField(QComboBox):
@@ -174,7 +161,7 @@ def open_task_dialog(
         missing=_("Enter the task."),
     )
     form.add("due_on", _("By when"), day, 5)
-    form.add("assignee", _("For whom"), ColleagueField(colleagues), 7, check=check_assignee)
+    form.add("assignee", _("For whom"), build_colleague_picker(colleagues), 7, check=check_assignee)
     show_plan_fields = _add_plan_fields(form, objectives, task)
     form.changed.connect(lambda _key: form.value("text") and form.validate("text"))
     dialog = FormDialog(

@@ -1,0 +1,124 @@
+"""Load the details of a record by which the member list and the name fields find it."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from datetime import date
+from functools import cache
+from typing import Any
+
+from sqlalchemy import null, select, union_all
+from sqlalchemy.orm import Session
+
+from secretariat.core.text_normalization import name_key_from_normalized, normalize, search_key, town_key
+from secretariat.features.members.models import (
+    Category,
+    College,
+    CompetenceDomain,
+    Contact,
+    Guardianship,
+    Membership,
+    Party,
+    PartyDomain,
+    PartyMerge,
+    PartyName,
+)
+from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.queries.dues_options import load_taken_activities
+from secretariat.features.members.rules.extra_fields import format_extra_value
+
+_FETCH_SIZE = 1_000
+
+
+def load_search_details(session: Session) -> dict[int, str]:
+    """Load by party id the search key of each member's record, without the name and the state of the dues."""
+    texts, _extras = load_extra_search_data(session, date.max)
+    activities = load_taken_activities(session)
+    domains = {party_id: folded for party_id, (_names, folded) in load_party_domains(session).items()}
+    guardian_query = select(Guardianship.minor_id, Party.folded_name).join(Party, Party.id == Guardianship.guardian_id)
+    guardians = dict(session.execute(guardian_query).all())
+    party = Party.__table__.c
+    columns = (party.short_name, party.legal_form, party.postcode, party.email, party.siret, party.ridet)
+    query = (
+        select_current_memberships(
+            party.id, party.city, party.phone, party.mobile, Membership.number, Category.name, College.name, *columns
+        )
+        .join_from(Membership, Party.__table__, party.id == Membership.party_id)
+        .join(Category, Category.id == Membership.category_id)
+        .outerjoin(College, College.id == Membership.college_id)
+    )
+    fold = cache(normalize)
+    details = {}
+    for party_id, city, phone, mobile, *others in session.execute(query):
+        parts = (
+            town_key(fold(city)),
+            *map(format_searchable_phone, (phone, mobile)),
+            *map(fold, filter(None, (*others, *activities.get(party_id, {}).values()))),
+            *(source.get(party_id, "") for source in (texts, domains, guardians)),
+        )
+        details[party_id] = name_key_from_normalized("\n".join(parts))
+    return details
+
+
+def load_extra_search_data(session: Session, on: date) -> tuple[dict[int, str], dict[int, dict[str, Any]]]:
+    """Return (extra search text, custom field values), each by party id.
+
+    The text covers data that no column shows: contacts, notes, former names and numbers, and custom fields.
+    """
+    contact, person = Contact.__table__.c, Party.__table__.c
+    contacts_query = (
+        select(
+            contact.organisation_id,
+            person.folded_name,
+            person.email,
+            person.phone,
+            person.mobile,
+            contact.email,
+            contact.phone,
+        )
+        .join(Party.__table__, person.id == contact.person_id)
+        .where(contact.until.is_(None) | (contact.until >= on))
+    )
+    texts: dict[int, str] = {}
+    extras: dict[int, dict[str, Any]] = {}
+    for id_, name, email, phone, mobile, work_email, work_phone in session.execute(contacts_query).yield_per(
+        _FETCH_SIZE
+    ):
+        contact_details = {email.lower(): None, work_email.lower(): None} | {
+            format_searchable_phone(number): None for number in (phone, mobile, work_phone) if number
+        }
+        texts[id_] = "\n".join((texts.get(id_, ""), name, *contact_details))
+    noted = select(person.id, person.notes, person.extra).where((person.notes != "") | (person.extra != {}))
+    names = select(PartyName.party_id, PartyName.name, null())
+    numbers = select(PartyMerge.kept_id, Membership.number, null()).where(Membership.party_id == PartyMerge.absorbed_id)
+    for id_, text, extra in session.execute(union_all(noted, names, numbers)).yield_per(_FETCH_SIZE):
+        texts[id_] = f"{texts.get(id_, '')}\n{search_key(text, *map(format_extra_value, (extra or {}).values()))}"
+        if extra:
+            extras[id_] = extra
+    return texts, extras
+
+
+def format_searchable_phone(phone: str) -> str:
+    """Add the national form of a French number, so that 0549000000 finds +33549000000."""
+    return f"{phone}\n0{phone[3:]}" if phone.startswith("+33") else phone
+
+
+def load_party_domains(session: Session) -> dict[int, tuple[tuple[str, ...], str]]:
+    """Return, by party id, the sorted names of its competence domains and their normalized search text."""
+    names = {
+        id_: (name, folded)
+        for id_, name, folded in session.execute(
+            select(CompetenceDomain.id, CompetenceDomain.name, CompetenceDomain.folded_name)
+        )
+    }
+    rank = {id_: position for position, id_ in enumerate(sorted(names, key=lambda id_: names[id_][1]))}
+    domain_ids: dict[int, list[int]] = defaultdict(list)
+    tag = PartyDomain.__table__.c
+    for party_id, domain_id in session.execute(select(tag.party_id, tag.domain_id)).yield_per(_FETCH_SIZE):
+        domain_ids[party_id].append(domain_id)
+
+    @cache
+    def get_names(ids: tuple[int, ...]) -> tuple[tuple[str, ...], str]:
+        return tuple(names[id_][0] for id_ in ids), " ".join(names[id_][1] for id_ in ids)
+
+    return {party_id: get_names(tuple(sorted(ids, key=rank.__getitem__))) for party_id, ids in domain_ids.items()}
