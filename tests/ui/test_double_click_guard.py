@@ -20,9 +20,9 @@ from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.double_click_guard import DoubleClickGuard
-from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import button, column, wrap_layout
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.text_list import TextList
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -238,7 +238,7 @@ def test_an_action_for_one_row_is_refused_on_several(opened: MainWindow) -> None
     page.edit_record()
     settle(opened)
     assert table.selected_rows() == selected
-    assert not [form for form in page.findChildren(SideForm) if form.isVisible()]
+    assert not [form for form in page.findChildren(FormPanel) if form.isVisible()]
 
 
 def test_a_filter_stays_while_something_else_is_searched(opened: MainWindow) -> None:

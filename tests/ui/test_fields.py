@@ -24,8 +24,8 @@ from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit, ValueEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow, SearchField
-from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.tag_and_town_fields import CommuneCompleter, TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
@@ -249,8 +249,8 @@ def a_form() -> FormWidget:
 
 
 @pytest.fixture
-def editor(qtbot: QtBot, app_theme: Theme) -> RecordEditor:
-    form_editor = RecordEditor(
+def editor(qtbot: QtBot, app_theme: Theme) -> FormPanel:
+    form_editor = FormPanel(
         a_form(),
         lambda values: values,
         title="Nouvel adhérent",
@@ -266,7 +266,7 @@ def editor(qtbot: QtBot, app_theme: Theme) -> RecordEditor:
     return form_editor
 
 
-def test_entry_goes_from_field_to_field_and_records_in_the_last(editor: RecordEditor, qtbot: QtBot) -> None:
+def test_entry_goes_from_field_to_field_and_records_in_the_last(editor: FormPanel, qtbot: QtBot) -> None:
     fields = editor.form.fields
     editor.activateWindow()
     qtbot.keyClicks(fields["name"].control, "Tramontane IA")
@@ -279,13 +279,13 @@ def test_entry_goes_from_field_to_field_and_records_in_the_last(editor: RecordEd
     assert recorded.args[0]["legal_form"] == "sarl"
 
 
-def test_control_enter_records_from_anywhere(editor: RecordEditor, qtbot: QtBot) -> None:
+def test_control_enter_records_from_anywhere(editor: FormPanel, qtbot: QtBot) -> None:
     qtbot.keyClicks(editor.form.fields["name"].control, "Nacelle")
     with qtbot.waitSignal(editor.recorded):
         qtbot.keyClick(editor.form.fields["note"].control, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
 
 
-def test_nothing_is_red_while_typing_then_each_stroke_is_checked(editor: RecordEditor, qtbot: QtBot) -> None:
+def test_nothing_is_red_while_typing_then_each_stroke_is_checked(editor: FormPanel, qtbot: QtBot) -> None:
     jobs = editor.form.fields["jobs"]
     jobs.control.setFocus()
     qtbot.keyClicks(jobs.control, "1x")
@@ -296,7 +296,7 @@ def test_nothing_is_red_while_typing_then_each_stroke_is_checked(editor: RecordE
     assert jobs.state == ""
 
 
-def test_recording_goes_to_the_first_error_and_lists_them_as_links(editor: RecordEditor, qtbot: QtBot) -> None:
+def test_recording_goes_to_the_first_error_and_lists_them_as_links(editor: FormPanel, qtbot: QtBot) -> None:
     qtbot.keyClicks(editor.form.fields["paid_on"].control, "32/13")
     with qtbot.assertNotEmitted(editor.recorded):
         editor.submit()
@@ -307,7 +307,7 @@ def test_recording_goes_to_the_first_error_and_lists_them_as_links(editor: Recor
     assert_accessible(editor)
 
 
-def test_a_long_refusal_has_the_width_of_a_narrow_panel(editor: RecordEditor) -> None:
+def test_a_long_refusal_has_the_width_of_a_narrow_panel(editor: FormPanel) -> None:
     """Beside the buttons it was a column one word wide, cut above and below."""
     editor.resize(430, 600)
     editor.show_error(
@@ -325,7 +325,7 @@ def test_errors_of_the_command_stand_beside_their_fields(qtbot: QtBot, app_theme
     def make(values: dict[str, Any]) -> object:
         raise ValidationError({"jobs": UserError("Trop."), "elsewhere": UserError("Ailleurs.")})
 
-    form_editor = RecordEditor(a_form(), make, title="Nouvel adhérent", verb="Créer")
+    form_editor = FormPanel(a_form(), make, title="Nouvel adhérent", verb="Créer")
     qtbot.addWidget(form_editor)
     form_editor.show()
     form_editor.begin({"name": "Nacelle"})
@@ -335,14 +335,14 @@ def test_errors_of_the_command_stand_beside_their_fields(qtbot: QtBot, app_theme
     assert form_editor.problems.accessibleName() == "Ce numéro est déjà pris."
 
 
-def test_leaving_a_form_keeps_a_draft_that_is_offered_again(editor: RecordEditor, qtbot: QtBot) -> None:
+def test_leaving_a_form_keeps_a_draft_that_is_offered_again(editor: FormPanel, qtbot: QtBot) -> None:
     qtbot.keyClicks(editor.form.fields["name"].control, "Tramontane")
     qtbot.keyClicks(editor.form.fields["paid_on"].control, "31/5")
     qtbot.keyClick(editor, Qt.Key.Key_Escape)
     editor.begin({})
     assert editor.form.value("name") == "Tramontane"
     assert editor.form.value("paid_on") == date(2027, 5, 31)
-    assert editor.draft_pill.isVisible()
+    assert editor.form_footer.discard_button.isVisible()
     editor.close_after_save()
     editor.begin({"name": ""})
     assert editor.form.value("name") == ""

@@ -11,7 +11,8 @@ from shiboken6 import isValid
 
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
-from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.form_panel import FormPanel
 from tests.helpers.ui.every_form import OPENERS
 from tests.helpers.ui.form_navigation import fronts, open_form, put_away
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -70,18 +71,18 @@ def test_the_cursor_is_in_sight_from_the_first_field_to_the_last(
 def test_the_button_and_the_key_that_leave_a_form_do_the_same(
     opened: MainWindow, hands: SimulatedUser, tab: str
 ) -> None:
-    """WINDOW-09: « Fermer » and « Échap », side by side, both keep what was typed; only « Effacer » forgets it."""
+    """WINDOW-09: « Fermer » and « Échap », side by side, both keep what was typed; only one button drops it."""
     drafts = opened.context.drafts
     for form_source, opener in OPENERS[tab]:
         kept = []
         for by_key in (True, False):
             form = open_form(opened, tab, opener)
-            editor = next((widget for widget in holders(form) if isinstance(widget, RecordEditor)), None)
+            editor = next((widget for widget in holders(form) if isinstance(widget, FormPanel)), None)
             if editor is None:
                 break
             text = next(
                 field.control
-                for kinds in ((QLineEdit, QPlainTextEdit), (MoneyEdit,))
+                for kinds in ((QLineEdit, QPlainTextEdit), (MoneyEdit, DateEdit))
                 for field in form.fields.values()
                 if type(field.control) in kinds and field.isVisible()
             )
@@ -89,13 +90,13 @@ def test_the_button_and_the_key_that_leave_a_form_do_the_same(
             if by_key:
                 hands.press("Esc")
             else:
-                hands.click(editor.cancel)
+                hands.click(editor.form_footer.close_button)
             assert not isValid(editor) or not editor.isVisible(), f"{form_source} {by_key}"
             kept.append({name: drafts.get(name) for name in drafts.names()})
             form = open_form(opened, tab, opener)
-            editor = next(widget for widget in holders(form) if isinstance(widget, RecordEditor))
-            assert editor.discard_button.isVisible(), form_source
-            hands.click(editor.discard_button)
+            editor = next(widget for widget in holders(form) if isinstance(widget, FormPanel))
+            assert editor.form_footer.discard_button.isVisible(), form_source
+            hands.click(editor.form_footer.discard_button)
             assert not drafts.names(), form_source
         else:
             assert kept[0] == kept[1] != {}, form_source
@@ -103,7 +104,7 @@ def test_the_button_and_the_key_that_leave_a_form_do_the_same(
 
 
 def test_every_dialog_that_asks_has_a_button_for_what_the_key_does(opened: MainWindow, hands: SimulatedUser) -> None:
-    """WINDOW-09, WINDOW-10: in a dialog « Annuler » and « Échap » both close it."""
+    """WINDOW-09, WINDOW-10: in a dialog « Fermer » and « Échap » both close it."""
     for tab, openers in OPENERS.items():
         for form_source, opener in openers:
             open_form(opened, tab, opener)
@@ -113,7 +114,7 @@ def test_every_dialog_that_asks_has_a_button_for_what_the_key_does(opened: MainW
                 put_away(opened)
                 open_form(opened, tab, opener)
                 (again,) = uppermost(opened)
-                leave = [widget for widget in again.findChildren(QPushButton) if widget.text() in ("Annuler", "Fermer")]
+                leave = [widget for widget in again.findChildren(QPushButton) if widget.text() == "Fermer"]
                 if leave:
                     hands.click(leave[-1])
                     assert not isValid(again) or not again.isVisible(), form_source

@@ -89,6 +89,6 @@ def test_a_refusal_of_the_service_stays_in_the_form_until_escape(opened: MainWin
     submit_name(opened, page, page.rows[0].name)
     panel = page.pane.form()
     assert panel is not None
-    assert "existe déjà" in panel.strip.text.text()
+    assert "existe déjà" in panel.problems.accessibleName()
     page.on_escape()
     assert page.pane.form() is None

@@ -59,7 +59,7 @@ def assert_kept(book: BookDriver, form: PaymentForm, **preset: Any) -> None:
     drafts.save(key, json.loads(json.dumps(drafts.get(key))))
     form = open_form(book, **preset)
     assert (replace(form.read_entry(), operation=entry.operation), form.name.text()) == (entry, name)
-    form.window().cancel.click()
+    form.window().form_footer.discard_button.click()
     assert drafts.names() == ()
 
 

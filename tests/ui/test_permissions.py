@@ -26,11 +26,10 @@ from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission, Role
 from secretariat.core.routes import MembersRoute, NewPaymentRoute
 from secretariat.db.errors import ReadOnlyError
-from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.settings import backups
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.screens import SCREENS, ensure_bank_statement, get_app, show
@@ -207,7 +206,7 @@ class Walk:
         for form in self.window.findChildren(FormWidget):
             if form.isVisible() and form.isEnabled():
                 frame: QWidget = form
-                while not (frame.isWindow() or isinstance(frame, (SideForm, RecordEditor))):
+                while not (frame.isWindow() or isinstance(frame, FormPanel)):
                     frame = frame.parentWidget()
                 primary = [button for button in frame.findChildren(QPushButton) if button.property("kind") == "primary"]
                 if not all(button.property("refusal") for button in primary if button.isVisible()):

@@ -49,7 +49,7 @@ def test_a_low_window_keeps_the_legend_of_the_charters_and_the_button_of_a_signa
     until(opened, lambda: page.detail is not None and page.card.legend.isVisible(), qtbot)
     assert "Ancienne version" in page.card.legend.accessibleName()
     page.edit_record()
-    go = page.split.form().submit_button
+    go = page.split.form().record
     until(opened, lambda: go.visibleRegion().boundingRect() == go.rect(), qtbot)
 
 

@@ -29,7 +29,7 @@ from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules import ZERO
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.members.rules import PartyKind
-from secretariat.ui.actions import act, submit_form_command
+from secretariat.ui.actions import act
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
@@ -37,11 +37,11 @@ from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListPage
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary
-from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, label
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -183,7 +183,7 @@ def _get_status(row: ListedInvoice) -> PillSpec:
 class InvoiceMenu:
     """Add the actions on invoices to the menus of a view of dues. New invoices are opened for sending."""
 
-    def __init__(self, view: QWidget, context: UiContext, show_form: Callable[[SideForm], object]) -> None:
+    def __init__(self, view: QWidget, context: UiContext, show_form: Callable[[FormPanel], object]) -> None:
         self._view, self._context, self._show_form = view, context, show_form
         self._service = context.opened.service(InvoicesService)
         self._book: InvoiceBook | None = None
@@ -241,19 +241,15 @@ class InvoiceMenu:
 
         self._open(form, issue_credit_note)
 
-    def _open(self, panel: SideForm, save: Callable[[C], tuple[int, ...]]) -> None:
+    def _open(self, panel: FormPanel, save: Callable[[C], tuple[int, ...]]) -> None:
         context = self._context
 
         def on_saved(invoice_ids: tuple[int, ...]) -> None:
-            panel.discard()
+            panel.close_after_save()
             _send_invoices(context, invoice_ids)
 
         self._show_form(panel)
-        panel.recorded.connect(
-            lambda command: submit_form_command(
-                context, panel.form, command, save, on_done=on_saved, on_refused=panel.show_error, owner=panel
-            )
-        )
+        panel.recorded.connect(lambda command: panel.execute_command(context, command, save, on_saved))
 
 
 @needs(Permission.MONEY)
@@ -294,7 +290,7 @@ def _add_debtor_fields(form: FormWidget, details: DebtorDetails, territory: Terr
     form.set_values({key: value for key, value in asdict(details).items() if key in form.fields})
 
 
-def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, context: UiContext) -> SideForm:
+def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, context: UiContext) -> FormPanel:
     """Build the form that issues invoices, preselecting the tax of the last one alike."""
     form, debts = FormWidget(), _list_addressed(offered)
     count = len(group_by_invoice(debts))
@@ -348,19 +344,18 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, conte
         return IssueInvoices(due_ids=tuple(debt.id for debt in debts), debtor=debtor, **own)
 
     verb = ngettext("Issue the invoice", "Issue the invoices", count)
-    return SideForm(
-        _("Invoice") if count == 1 else _("Invoices"),
-        sentence,
+    return FormPanel(
         form,
         build_command,
+        title=_("Invoice") if count == 1 else _("Invoices"),
+        hint=sentence,
         verb=verb,
         drafts=context.drafts,
         draft_name=f"due-invoiced:{debts[0].id}:{len(debts)}",
-        is_long=non_member is not None,
     )
 
 
-def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: FormDrafts) -> SideForm:
+def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: FormDrafts) -> FormPanel:
     """Build the form that cancels an invoice by a credit note."""
     form = FormWidget()
     form.add_text("reason", pgettext("dues", "Reason"), required=True, help=_("Printed on the credit note."))
@@ -386,11 +381,11 @@ def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: Form
     def build_command(values: Mapping[str, Any]) -> CreditInvoice:
         return CreditInvoice(id=invoice.id, reason=values["reason"], is_still_owed=values["is_still_owed"] == "yes")
 
-    return SideForm(
-        _("Credit note"),
-        sentence,
+    return FormPanel(
         form,
         build_command,
+        title=_("Credit note"),
+        hint=sentence,
         verb=_("Issue the credit note"),
         drafts=drafts,
         draft_name=f"invoice-credited:{invoice.id}",

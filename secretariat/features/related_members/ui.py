@@ -55,8 +55,7 @@ class RelatedVotersDialog(ModalDialog):
         self.scrolled.setFocusPolicy(Qt.FocusPolicy.StrongFocus)  # so that the arrow keys scroll it
         self.body.addWidget(self.scrolled, 1)
         self.limits = self.add_button(_("Change the thresholds…"), "quiet", on=self.edit_limits)
-        self.add_button(_("Close"), on=self.reject)
-        self.print_button = self.add_button(_("Print…"), "primary", icon="printer", on=self.print_page, is_default=True)
+        self.print_button = self.add_form_buttons(_("Print…"), icon="printer", on=self.print_page, is_default=True)
         self._live = LiveQuery(self, page.context)
         self._live.set_query(
             lambda app: app.service(RelatedMembersService).findings(meeting_id), self._show, on_refused=self._on_error

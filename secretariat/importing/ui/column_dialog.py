@@ -37,8 +37,9 @@ class ColumnReviewDialog(ModalDialog):
         self.problem, self.review = ResultStrip("warn"), ColumnReview()
         self.review.set_table(*proposal)
         fill_layout(self.body, self.problem, (self.review, 1))
-        self.add_button(_("Cancel"), on=self.reject)
-        self.import_button = self.add_button(pgettext("verb", "Import"), "primary", on=self._import, is_default=True)
+        self.import_button = self.add_form_buttons(
+            pgettext("verb", "Import"), icon="", on=self._import, is_default=True
+        )
         self.import_button.setFocus()
 
     def _import(self) -> None:

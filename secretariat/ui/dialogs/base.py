@@ -26,7 +26,8 @@ from secretariat.ui import theme
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.help_request import request_help
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, icon_button, label, row, set_shown
-from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
+from secretariat.ui.widgets.draft_autosave_badge import FormDraft
+from secretariat.ui.widgets.form_footer import FormFooter
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -84,7 +85,6 @@ class ModalDialog(QDialog):
         self.setAccessibleName(title)
         self._backdrop: DialogBackdrop | None = None
         self._preferred_size, self._was_recentred = size, False
-        self._draft_form: FormWidget | None = None
         self.title = label(title, "title", wrap=True)
         self.subtitle = label(subtitle, "small", wrap=True)
         set_shown(self.subtitle, bool(subtitle))
@@ -97,9 +97,10 @@ class ModalDialog(QDialog):
             close = icon_button("x", _("Close"), on=self.reject)
             self.head.addWidget(close, 0, Qt.AlignmentFlag.AlignTop)
         self.body = column(spacing=12, margins=(26, 4, 26, 20))
-        self.footer = row(None, margins=(26, 14, 26, 16))
+        self.form_footer = FormFooter(margins=(26, 14, 26, 16))
+        self.footer = self.form_footer.buttons
         self._rule = divider_line()
-        self.setLayout(column(self.head, (self.body, 1), self._rule, self.footer, spacing=0, margins=(1,)))
+        self.setLayout(column(self.head, (self.body, 1), self._rule, self.form_footer, spacing=0, margins=(1,)))
 
     def add_button(
         self,
@@ -113,11 +114,29 @@ class ModalDialog(QDialog):
     ) -> QPushButton:
         """Add a footer button that calls ``on`` when pressed. Enter presses the default button."""
         new_button = button(text, kind, icon=icon, on=on, needs=needs)
-        self.footer.addWidget(new_button)
+        if kind == "primary":
+            self.footer.addWidget(new_button)
+        else:
+            self.form_footer.add_secondary(new_button)
         if is_default:
             new_button.setDefault(True)
             new_button.setAutoDefault(True)
         return new_button
+
+    def add_form_buttons(
+        self,
+        verb: str,
+        *,
+        icon: str = "check",
+        on: Callable[..., Any] | None = None,
+        is_default: bool = False,
+        needs: Permission | None = None,
+    ) -> QPushButton:
+        """End the footer with « Fermer » (Escape) and the main button (Ctrl+Enter), and return the latter."""
+        main_button = self.form_footer.add_form_buttons(verb, on=on, on_close=self.reject, icon=icon, needs=needs)
+        main_button.setDefault(is_default)
+        main_button.setAutoDefault(is_default)
+        return main_button
 
     def open(self) -> None:
         """Show the dialog over the window, and delete it once it is closed."""
@@ -129,21 +148,10 @@ class ModalDialog(QDialog):
 
         Call it after setting the initial values: an existing draft is restored over them.
         """
-        pill = DraftAutosavePill(drafts, name, form)
-        self._draft_form = form
-
-        def discard_draft() -> None:
-            pill.discard()
-            self.reject()
-
-        discard_button = button(
-            _("Discard the draft"), "quiet", compact=True, on=discard_draft, tip=_("Close and discard what was typed")
-        )
-        for index, widget in enumerate((pill, discard_button), 1):
-            self.head.insertWidget(index, widget, 0, Qt.AlignmentFlag.AlignTop)
-        set_shown(discard_button, not pill.isHidden())
-        form.changed.connect(lambda _key: discard_button.setVisible(not pill.isHidden()))
-        self.accepted.connect(pill.discard)
+        draft = FormDraft(drafts, form)
+        self.form_footer.follow_draft(draft, self.reject)
+        draft.begin(name)
+        self.accepted.connect(draft.discard)
         if (find := getattr(self.parentWidget(), "find_everywhere", None)) is not None:
 
             def close_and_search() -> None:
@@ -154,12 +162,10 @@ class ModalDialog(QDialog):
             QShortcut(QKeySequence("Ctrl+K"), self, autoRepeat=False).activated.connect(close_and_search)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Submit the dialog's draft form, if it has one, on Ctrl+Enter, and open the guide on F1."""
+        """Press the main button of a form on Ctrl+Enter, and open the guide on F1."""
         if event.key() == Qt.Key.Key_F1:
             request_help(self)
-        elif self._draft_form is not None and is_submit_key(event):  # also when the focus is outside the form
-            self._draft_form.submitted.emit()
-        else:
+        elif not (is_submit_key(event) and self.form_footer.press_main_button()):
             super().keyPressEvent(event)
 
     def set_subtitle(self, text: str) -> None:

@@ -45,8 +45,7 @@ class PasswordDialog(ModalDialog):
         self.password = QLineEdit()
         self.password.setEchoMode(QLineEdit.EchoMode.Password)
         fill_layout(self.body, label(reason, "muted", wrap=True), FieldRow(_("Password"), self.password))
-        self.add_button(_("Cancel")).clicked.connect(self.reject)
-        self.add_button(_("Open"), "primary", is_default=True).clicked.connect(self.accept)
+        self.add_form_buttons(_("Open"), icon="", on=self.accept, is_default=True)
         self.password.setFocus()
 
 

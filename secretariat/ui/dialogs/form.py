@@ -3,25 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
 from typing import Any, TypeVar
 
 from PySide6.QtCore import QSize
 
-from secretariat.core.errors import DuplicatePaymentError, StaleRecordError, UserError
 from secretariat.core.i18n import _
-from secretariat.ui.actions import confirm_duplicate_payment, submit_form_command
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.page_base import Page
-from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
+from secretariat.ui.widgets.form_frame import FormFrame
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.record_editor import FormErrorSummary, format_edit_conflict_message
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 T = TypeVar("T")
 
 
-class FormDialog(ModalDialog):
+class FormDialog(ModalDialog, FormFrame):
     """Show a form in a modal dialog and submit it as a command.
 
     Args:
@@ -49,20 +45,17 @@ class FormDialog(ModalDialog):
         over: ModalDialog | None = None,
     ) -> None:
         super().__init__(over or page, title, subtitle, size=size or QSize(640, 420))
-        self._page, self._context = page, page.context
-        self.form, self._make, self._send, self._then = form, make, send, then
+        self._page = page
+        self._context = page.context
+        self._then = then
+        self.attach_form(form, make, lambda command: self.execute_command(page.context, command, send))
         self._draft_name = draft_name
         form.finish()
         body = Panel("surface", margins=(0, 0, 8, 0))
         body.add(form)
         self.body.addWidget(ScrollColumn(body), 1)
-        self.problems = FormErrorSummary()
         self.body.addWidget(self.problems)
-        self.cancel = self.add_button(_("Close"), on=self.reject)
-        self.cancel.setToolTip(_("Close and keep what was typed"))
-        self.record = self.add_button(verb, "primary", icon="check", on=self.submit)
-        form.submitted.connect(self.submit)
-        self.problems.chosen.connect(form.focus)
+        self.record = self.add_form_buttons(verb, on=self.submit)
 
     def begin(self, values: dict[str, Any] | None = None) -> None:
         """Fill the form with any further values, restore any draft and open the dialog."""
@@ -72,39 +65,8 @@ class FormDialog(ModalDialog):
         self.open()
         self.form.focus_first_empty()
 
-    def submit(self) -> None:
-        """Validate the form, then submit its command."""
-        command = build_command_from_form(
-            self.form, self._make, on_invalid=self._show_invalid_fields, on_refused=self.show_error
-        )
-        if command is not None:
-            self.problems.show_invalid_fields({})
-            self._submit_command(command)
-
-    def _submit_command(self, command: Any) -> None:
-        def on_error(error: UserError) -> None:
-            if isinstance(error, DuplicatePaymentError) and confirm_duplicate_payment(self._context, self, error):
-                self._submit_command(replace(command, is_another=True))
-            else:
-                self.show_error(error)
-
-        submit_form_command(
-            self._context, self.form, command, self._send, on_done=self.finish, on_refused=on_error, owner=self
-        )
-
-    def show_error(self, error: UserError) -> None:
-        """Show an error next to the fields that it names, or else as one message."""
-        if isinstance(error, StaleRecordError):
-            self.problems.show_message(format_edit_conflict_message())
-            return
-        if show_field_errors(self.form, error):
-            self._show_invalid_fields()
-            self.form.focus(self.form.invalid_keys()[0])
-        else:
-            self.problems.show_message(str(error))
-
-    def _show_invalid_fields(self) -> None:
-        self.problems.show_invalid_fields({key: self.form.fields[key].title.text() for key in self.form.invalid_keys()})
+    def close_after_save(self) -> None:
+        self.finish()
 
     def finish(self, _result: object = None) -> None:
         """Close the dialog after success and call the ``then`` callback."""

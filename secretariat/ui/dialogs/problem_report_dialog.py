@@ -38,8 +38,7 @@ class ProblemReportDialog(ModalDialog):
         self.body.addWidget(label(advice, wrap=True))
         self.body.addWidget(self.text, 1)
         self.body.addWidget(label(_("The report contains no personal data. Nothing is sent."), "muted", wrap=True))
-        self.add_button(_("Close"), on=self.reject)
-        self.save_button = self.add_button(_("Save the report…"), "primary", on=self._save, is_default=True)
+        self.save_button = self.add_form_buttons(_("Save the report…"), icon="", on=self._save, is_default=True)
 
     def _save(self) -> None:
         context, report = self._context, self._report

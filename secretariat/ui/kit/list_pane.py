@@ -3,19 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
 from functools import partial
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from PySide6.QtCore import QModelIndex, Signal
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import _
-from secretariat.ui.actions import confirm_duplicate_payment, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
-from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH, ListWithSidePanel, SideForm
+from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH, ListWithSidePanel
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.layout_containers import EmptyState, Inspector
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -68,42 +66,29 @@ class ListPane(ListWithSidePanel):
         then: Callable[[T], object] = lambda _result: None,
     ) -> None:
         """Show a form in the panel. ``save`` runs in a worker thread; ``then`` receives its result."""
-        form.set_values({})  # a draft holds what differs from the values shown now
-        panel = SideForm(
-            title,
-            hint,
+        panel = FormPanel(
             form,
             lambda _values: build_command(),
+            title=title,
+            hint=hint,
             verb=_("Save"),
             drafts=self._context.drafts,
             draft_name=form.draft_name,
-            is_long=True,
         )
         self.show_form(panel, save, then)
 
     def show_form(
-        self, panel: SideForm, save: Callable[[C], T], then: Callable[[T], object] = lambda _result: None
+        self, panel: FormPanel, save: Callable[[C], T], then: Callable[[T], object] = lambda _result: None
     ) -> None:
         """Show a side form built by hand; otherwise as ``edit_beside``."""
 
         def on_saved(result: T) -> None:
-            panel.discard()
+            panel.close_after_save()
             then(result)
-
-        def submit(command: Any) -> None:
-            def on_refused(error: UserError) -> None:
-                if isinstance(error, DuplicatePaymentError) and confirm_duplicate_payment(self._context, panel, error):
-                    submit(replace(command, is_another=True))
-                else:
-                    panel.show_error(error)
-
-            submit_form_command(
-                self._context, panel.form, command, save, on_done=on_saved, on_refused=on_refused, owner=panel
-            )
 
         self.open_form(panel)
         panel.closed.connect(self.close_form)
-        panel.recorded.connect(submit)
+        panel.recorded.connect(lambda command: panel.execute_command(self._context, command, save, on_saved))
 
     def close_form(self) -> None:
         """Close the form, keeping its draft, and return to the list."""

@@ -15,9 +15,9 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import column, divider_line, make_stack, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.page_header import PageHeader
-from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -47,7 +47,7 @@ class MasterDetailPage(Page):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.context, self.app = context, context.opened
-        self.editor: RecordEditor | None = None
+        self.editor: FormPanel | None = None
         self.side = Panel("surface", margins=(0,), spacing=0)
 
     def build_layout(
@@ -96,10 +96,9 @@ class MasterDetailPage(Page):
             self.leave_editor()
             self.right.removeWidget(self.editor)
             self.editor.deleteLater()
-        editor = self.editor = RecordEditor(
+        editor = self.editor = FormPanel(
             form, build_command, title=title, verb=verb or _("Save"), drafts=self.context.drafts
         )
-        editor.subtitle.setWordWrap(len(subtitle) > 50)
 
         def on_done(result: Any) -> None:
             editor.close_after_save()

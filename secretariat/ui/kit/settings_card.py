@@ -44,7 +44,7 @@ class RecordEditCard(CardPanel):
         name = _("Remove “{name}”", name=record.name if record else "")
         remove = icon_button("trash", name, on=self.remove, compact=True)
         state = Pill(_("new") if record is None else usage_text, "neutral", small=True)
-        self.add(self.form, row(*boxes.values(), None, self.draft, state, save, remove))
+        self.add(self.form, row(*boxes.values(), None, self.draft, state, remove, save))
         return remove
 
     @abstractmethod

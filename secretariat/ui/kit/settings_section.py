@@ -7,7 +7,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING, Any, ClassVar, TypeVar
 
-from PySide6.QtWidgets import QLineEdit, QTextEdit, QWidget
+from PySide6.QtWidgets import QLineEdit, QPushButton, QTextEdit, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
@@ -20,7 +20,8 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.notice_and_progress_overlay import focus_into
 from secretariat.ui.permissions import restrict
-from secretariat.ui.widgets.basic_controls import button, column, divider_line, fill_layout, label, row
+from secretariat.ui.widgets.basic_controls import column, divider_line, fill_layout, label, row
+from secretariat.ui.widgets.form_footer import FormFooter
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
@@ -55,6 +56,7 @@ class SettingsSection(QWidget):
         self.scroller = ScrollColumn(self.body)
         self.outer = column((self.scroller, 1), spacing=0)
         self.setLayout(self.outer)
+        self.has_form_buttons = False
         if reason := context.find_refusal(self.permission):
             restrict(self.permission, self.body)
             self.outer.insertLayout(0, row(ResultStrip("info", reason), margins=(24, 12, 24, 0)))
@@ -62,6 +64,16 @@ class SettingsSection(QWidget):
     @property
     def app(self) -> Application:
         return self.context.opened
+
+    def add_form_buttons(self, save: Callable[[], object]) -> QPushButton:
+        """End the section with the buttons of a form, which replace the dialog's own, and return the main one."""
+        self.has_form_buttons = True
+        self.form_footer = FormFooter(margins=(24, 14, 26, 16))
+        fill_layout(self.outer, divider_line(), self.form_footer)
+        return self.form_footer.add_form_buttons(_("Save"), on=save, on_close=self.close_dialog, needs=self.permission)
+
+    def close_dialog(self) -> None:
+        self.window().close()
 
     def load(self) -> None:
         """Load and display the section's data."""
@@ -151,9 +163,8 @@ class FormSection(SettingsSection):
         super().__init__(context, title, text)
         self.form = FormWidget()
         self.body.add((self.form, 1))
-        self.record = button(_("Save"), "primary", on=self.save, needs=self.permission)
-        self.foot = row(None, self.record, margins=(24, 10, 24, 12))
-        fill_layout(self.outer, divider_line(), self.foot)
+        self.record = self.add_form_buttons(self.save)
+        self.form_footer.offer_discard(self._discard_draft)
         self.form.submitted.connect(self.save)
         self.form.changed.connect(self._save_draft)
         self._is_filling = False
@@ -180,12 +191,18 @@ class FormSection(SettingsSection):
             self.form.restore_draft(draft)
             self.strip.set_result("info", _("Your unsaved changes were recovered."))
             self.strip.show()
+        self.form_footer.set_has_draft(draft is not None)
         self._is_filling = False
+
+    def _discard_draft(self) -> None:
+        self.context.drafts.discard(self.draft_name())
+        self.close_dialog()
 
     def _save_draft(self, _key: str) -> None:
         if self._is_filling:
             return
         edited = self.form.build_draft()
+        self.form_footer.set_has_draft(bool(edited))
         if edited:
             self.context.drafts.save(self.draft_name(), edited)
         else:  # back to the saved values, so there is no draft

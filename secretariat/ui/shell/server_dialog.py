@@ -57,8 +57,8 @@ class ServerDialog(ModalDialog):
         fill_layout(self.body, (self._fields, 1), self.strip, self.progress)
         self.copy_button = self.add_button(_("Copy the association to a file…"), on=self._copy_to_file)
         self.copy_button.setVisible(self._context.app is not None and self._context.app.store.is_server)
-        self.cancel_button = self.add_button(_("Cancel"), on=self.reject)
-        self.main_button = self.add_button(_("Connect"), "primary", on=self._connect, is_default=True)
+        self.main_button = self.add_form_buttons(_("Connect"), icon="", on=self._connect, is_default=True)
+        self.cancel_button = self.form_footer.close_button
         (self.password if recent else self.host).setFocus()
 
     def _build_form(self) -> None:
@@ -270,7 +270,6 @@ class ServerDialog(ModalDialog):
             widget.hide()
         self.set_subtitle("")
         self.body.addStretch(1)
-        self.cancel_button.setText(_("Close"))
         self.cancel_button.setDefault(True)
 
 

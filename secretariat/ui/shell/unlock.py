@@ -41,8 +41,8 @@ class KeyStepsDialog(ModalDialog):
         self.body.addWidget(self.form)
         self.body.addWidget(self.problem)
         self.body.addStretch(1)
-        self.cancel_button = self.add_button(_("Cancel"), on=self.reject)
-        self.next_button = self.add_button(_("Continue"), "primary", on=self.submit, is_default=True)
+        self.next_button = self.add_form_buttons(_("Continue"), icon="", on=self.submit, is_default=True)
+        self.cancel_button = self.form_footer.close_button
         self._on_submit: Callable[[], object] = self.accept
         self._is_busy = False
 

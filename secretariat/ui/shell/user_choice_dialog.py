@@ -23,7 +23,7 @@ class UserChoiceDialog(ModalDialog):
         self.choices = {
             user.name: QRadioButton(f"{user.name} ({_(user.role.label)})".replace("&", "&&")) for user in users.users
         }
-        self.add_button(_("Cancel") if users.current else _("Only read"), on=self.reject)
+        self.add_button(_("Close") if users.current else _("Only read"), on=self.reject)
         self.confirm = self.add_button(_("Continue"), "primary", on=self.accept, is_default=True)
         self.confirm.setEnabled(False)
         for choice in self.choices.values():

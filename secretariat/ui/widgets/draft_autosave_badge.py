@@ -1,4 +1,4 @@
-"""Save a form's input as a draft, and show a « Brouillon gardé » badge."""
+"""Save a form's input as a draft, and show a « Non enregistré » badge."""
 
 from __future__ import annotations
 
@@ -6,54 +6,115 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
+from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.i18n import _
+from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import Pill, set_shown
 from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY, FormWidget, build_draft_diff
 
+_TYPING_PAUSE_MS = 300
+
+
+class FormDraft(QObject):
+    """Keep the input of a form and its check boxes as a draft. ``kept_changed`` tells whether there is one.
+
+    Only changed fields are kept, so that the others still follow other users' edits.
+    """
+
+    kept_changed = Signal(bool)
+
+    def __init__(self, drafts: FormDrafts, form: FormWidget, boxes: Mapping[str, QCheckBox] | None = None) -> None:
+        super().__init__(form)
+        self._drafts = drafts
+        self._form = form
+        self._boxes = boxes or {}
+        self._name = ""
+        self._saved_values: dict[str, Any] = {}
+        form.changed.connect(self._on_changed)
+        for box in self._boxes.values():
+            box.toggled.connect(self._on_changed)
+
+    def begin(self, name: str) -> None:
+        """Take what the form shows as the saved values, and restore the draft of that name over them."""
+        self._name = ""  # restoring is not typing
+        self._form.sending.forget_draft = partial(self._drafts.discard, name)
+        self._saved_values = self._read_input()
+        draft = self._drafts.get(name)
+        if draft is not None and self._is_saved(draft):
+            self._drafts.discard(name)
+            draft = None
+        if draft is not None:
+            self._form.restore_draft(draft)
+            for key, box in self._boxes.items():
+                box.setChecked(bool(draft.get(key, box.isChecked())))
+        self._name = name
+        self.kept_changed.emit(draft is not None)
+
+    def save(self) -> None:
+        """Save the draft, or delete it if nothing differs from the saved values."""
+        if self._name and (typed := self._build_draft()):
+            self._drafts.save(self._name, typed)
+            self.kept_changed.emit(True)
+        else:
+            self.discard()
+
+    def discard(self) -> None:
+        self._drafts.discard(self._name)
+        self.kept_changed.emit(False)
+
+    def _is_saved(self, draft: Mapping[str, Any]) -> bool:
+        changed_keys = draft.get(ORIGINAL_VALUES_KEY, {})
+        return bool(changed_keys) and all(self._saved_values.get(key) == draft.get(key) for key in changed_keys)
+
+    def _read_input(self) -> dict[str, Any]:
+        return self._form.get_raw_input() | {key: box.isChecked() for key, box in self._boxes.items()}
+
+    def _build_draft(self) -> dict[str, Any]:
+        return build_draft_diff(self._saved_values, self._read_input())
+
+    def _on_changed(self, *_values: object) -> None:
+        self.save()
+
+
+class DelayedFormDraft(FormDraft):
+    """Save the draft after a pause in typing, for a form that is filled again with other records."""
+
+    def __init__(self, drafts: FormDrafts, form: FormWidget) -> None:
+        super().__init__(drafts, form)
+        self.keeps_all_fields = False
+        self._timer = make_debounce_timer(self, _TYPING_PAUSE_MS, self.save)
+        self.kept_changed.connect(self._timer.stop)
+
+    def flush(self) -> None:
+        """Save now what is waiting for the pause."""
+        if self._timer.isActive():
+            self.save()
+
+    def _build_draft(self) -> dict[str, Any]:
+        edited = self._form.build_draft()  # its initial values change when a colleague's edits are merged
+        return self._read_input() if edited and self.keeps_all_fields else edited
+
+    def _on_changed(self, *_values: object) -> None:
+        self._timer.start()
+
 
 class DraftAutosavePill(Pill):
-    """Keep the input of a form and its check boxes as a draft, and show a badge while one exists.
-
-    Create it after filling the form with the saved values: an existing draft is restored over them.
-    """
+    """Keep the draft of a form that has no footer, and show a badge while there is one."""
 
     def __init__(
         self, drafts: FormDrafts, name: str, form: FormWidget, boxes: Mapping[str, QCheckBox] | None = None
     ) -> None:
         super().__init__(_("Draft kept"), "neutral", "none", small=True)
-        self._drafts, self._name, self._form, self._boxes = drafts, name, form, boxes or {}
-        form.sending.forget_draft = partial(drafts.discard, name)
-        self._saved_values = self._read_input()
-        draft = drafts.get(name)
-        if draft is not None and all(
-            self._saved_values.get(key) == draft[key] for key in draft if key != ORIGINAL_VALUES_KEY
-        ):
-            drafts.discard(name)
-            draft = None
-        if draft is not None:
-            form.restore_draft(draft)
-            for key, box in self._boxes.items():
-                box.setChecked(bool(draft.get(key, box.isChecked())))
-        set_shown(self, draft is not None)
-        form.changed.connect(self._save_draft)
-        for box in self._boxes.values():
-            box.toggled.connect(self._save_draft)
+        self._draft = FormDraft(drafts, form, boxes)
+        self._draft.kept_changed.connect(self._set_shown)
+        self._draft.begin(name)
 
     def discard(self) -> None:
         """Delete the draft and hide the badge."""
-        self._drafts.discard(self._name)
-        self.hide()
+        self._draft.discard()
 
-    def _read_input(self) -> dict[str, Any]:
-        return self._form.get_raw_input() | {key: box.isChecked() for key, box in self._boxes.items()}
-
-    def _save_draft(self, *_values: object) -> None:
-        typed = build_draft_diff(self._saved_values, self._read_input())
-        if typed:
-            self._drafts.save(self._name, typed)
-            self.show()
-        else:
-            self.discard()
+    def _set_shown(self, is_shown: bool) -> None:
+        set_shown(self, is_shown)

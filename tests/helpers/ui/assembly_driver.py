@@ -35,7 +35,7 @@ from secretariat.features.members.commands import NewContact, NewMemberData, Sav
 from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind
 from secretariat.ui.shell.app import make_window
 from secretariat.ui.shell.main_window import POLL_INTERVAL_MS, MainWindow
-from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.minute_book import sealed_pdf
 from tests.helpers.real_statutes import parse_answers
@@ -130,7 +130,7 @@ class AssemblyDriver:
         for key, value in values.items():
             self.enter_value(form.fields[key].control, value)
 
-    def record(self, editor: RecordEditor, **values: Any) -> None:
+    def record(self, editor: FormPanel, **values: Any) -> None:
         self.fill(editor.form, **values)
         self.click(editor.record)
         assert not editor.isVisible(), visible_text(editor)

@@ -179,7 +179,7 @@ class SignatoryCard(RecordEditCard):
         if record is not None:
             self.form.set_values({"name": record.name, "title": record.title})
         self.draft = DraftAutosavePill(section.context.drafts, draft, self.form, {"is_default": self.default})
-        holder.setLayout(row(None, self.draft, save, remove))
+        holder.setLayout(row(None, self.draft, remove, save))
         self.add(self.form, row(self.default, None, holder))
         if record is not None:
             image = ImageField(section.context, _("Signature of {name}", name=record.name), QSize(180, 72))

@@ -61,6 +61,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.form_footer import FormFooter
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
@@ -295,13 +296,13 @@ class LineSplitCard(CardPanel):
         self.parts: list[_ShareEditor] = []
         self._rows, self.rest, self.problem = column(spacing=6), label("", "strong"), ResultStrip("bad")
         self.add_button = button(_("Add a part"), "link", icon="plus", on=self._add_rest)
-        self.save = button(_("Match"), "primary", icon="link", on=self._submit)
-        self._cancel_button = button(_("Cancel"), on=self.closed.emit)
+        self._footer = FormFooter()
+        self.save = self._footer.add_form_buttons(_("Match"), icon="link", on=self._submit, on_close=self.closed.emit)
         self.add(
             self._rows,
             row(self.add_button, None, self.rest),
             self.problem,
-            row(self.save, KeyCap("Ctrl+Return"), None, self._cancel_button),
+            self._footer,
         )
         editable_shares = [
             share for share in shares if share.kind in (MatchKind.PAYMENT, MatchKind.CLASSED, MatchKind.SLIP)
@@ -326,7 +327,7 @@ class LineSplitCard(CardPanel):
         part.amount.value_changed.connect(lambda _amount: self._show_remainder())
         part.remove.clicked.connect(lambda: self._remove(part))
         order = [field for editor in self.parts for field in editor.fields]
-        set_tab_order(self, (*order, self.add_button, self.save, self._cancel_button))
+        set_tab_order(self, (*order, self.add_button, self.save, self._footer.close_button))
         self._show_remainder()
 
     def _add_rest(self) -> None:
@@ -362,7 +363,7 @@ class LineSplitCard(CardPanel):
             self.save.click()
         elif event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter) or event.isAutoRepeat():
             return
-        elif focus in (self.add_button, self.save, self._cancel_button):
+        elif focus in (self.add_button, self.save, self._footer.close_button):
             focus.click()
         elif self.parts and focus is self.parts[-1].amount:
             (self.add_button if self._compute_remainder() > 0 else self.save).click()

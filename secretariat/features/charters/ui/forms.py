@@ -25,10 +25,10 @@ from secretariat.features.charters.service import ChartersService
 from secretariat.features.charters.text import format_edition, format_lobbying_status
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import column, icon_button, label, row
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.layout_containers import SidePanelSection
 from secretariat.ui.widgets.name_picker import build_text_picker
@@ -116,7 +116,7 @@ def build_signature_form(
     signatory: SignatoryLine | None,
     existing: SignatureRow | None,
     defaults: Mapping[str, Any],
-) -> SideForm:
+) -> FormPanel:
     """Build the form that records or corrects one signature.
 
     Consent to publication is never assumed.
@@ -173,14 +173,13 @@ def build_signature_form(
             **arguments,
         )
 
-    side_form = SideForm(
-        _("Change the signature") if existing else _("Record the signature"),
-        signatory.name if signatory else charter.title,
+    side_form = FormPanel(
         form,
         build_command,
+        title=_("Change the signature") if existing else _("Record the signature"),
+        hint=signatory.name if signatory else charter.title,
         verb=_("Save"),
         drafts=context.drafts,
-        is_long=True,
         draft_name=f"signature:{existing.id}"
         if existing
         else f"signature:new:{charter.edition.id}:{signatory.id if signatory else ''}",
@@ -192,7 +191,7 @@ def build_signature_form(
 
 def build_bulk_signature_form(
     context: UiContext, charter: CharterRow, lines: Sequence[SignatoryLine], defaults: Mapping[str, Any]
-) -> SideForm:
+) -> FormPanel:
     """Build the form that records several signatures with one date, method and consent."""
     form, names = FormWidget(), [line.name for line in lines]
     _add_signing_fields(form, context)
@@ -206,18 +205,18 @@ def build_bulk_signature_form(
         names=format_list(names),
         number=charter.edition.number,
     )
-    return SideForm(
-        ngettext("Record {count} signature", "Record {count} signatures", len(lines)),
-        subtitle,
+    return FormPanel(
         form,
         lambda typed: RecordSignatures(pledge_id=charter.id, line_ids=tuple(line.id for line in lines), **typed),
+        title=ngettext("Record {count} signature", "Record {count} signatures", len(lines)),
+        hint=subtitle,
         verb=_("Save"),
         drafts=context.drafts,
         draft_name=f"signatures:new:{charter.edition.id}",
     )
 
 
-def build_withdrawal_form(context: UiContext, signatory: SignatoryLine) -> SideForm:
+def build_withdrawal_form(context: UiContext, signatory: SignatoryLine) -> FormPanel:
     """Build the form that withdraws a signatory's latest signature."""
     form, signature = FormWidget(), signatory.signatures[0]
     day = DateEdit(DateTense.PAST, context.today(), today=context.today)
@@ -228,11 +227,11 @@ def build_withdrawal_form(context: UiContext, signatory: SignatoryLine) -> SideF
         name=signatory.name,
         date=format_date(signature.signed_on),
     )
-    return SideForm(
-        _("Withdraw the signature"),
-        subtitle,
+    return FormPanel(
         form,
         lambda typed: WithdrawSignature(id=signature.id, version=signature.version, **typed),
+        title=_("Withdraw the signature"),
+        hint=subtitle,
         verb=_("Save"),
         drafts=context.drafts,
         draft_name=f"signature-withdrawn:{signature.id}",
@@ -241,7 +240,7 @@ def build_withdrawal_form(context: UiContext, signatory: SignatoryLine) -> SideF
 
 def build_approach_form(
     context: UiContext, charter: CharterRow, lobbying: LobbyingSummary, remove: Callable[[int], object]
-) -> SideForm:
+) -> FormPanel:
     """Build the form that records an approach to an official, above the list of earlier ones."""
     form = FormWidget()
     author_edit = build_text_picker(sorted(approach.made_by for approach in lobbying.rows))
@@ -254,17 +253,9 @@ def build_approach_form(
     )
     form.add_date("made_on", _("Day"), context.today(), tense=DateTense.PAST, span=6, required=True)
     form.add("made_by", _("Made by"), author_edit, 6, required=True)
-    side_form = SideForm(
-        _("Lobbying contacts"),
-        "{}. {}".format(*format_lobbying_status(lobbying)),
-        form,
-        lambda typed: RecordLobbyingApproach(pledge_id=charter.id, **typed),
-        verb=_("Save"),
-        drafts=context.drafts,
-        draft_name=f"approach:new:{charter.id}",
-    )
     if lobbying.rows:
         section = SidePanelSection(_("History"))
+        section.content.setContentsMargins(0, 0, 0, 0)
         for approach in lobbying.rows:
             description = column(
                 label(approach.official, wrap=True),
@@ -274,5 +265,13 @@ def build_approach_form(
             section.add(
                 row((description, 1), icon_button("trash", _("Delete"), on=partial(remove, approach.id), compact=True))
             )
-        side_form.body.content.insertWidget(1, section)
-    return side_form
+        form.add_widget(section)
+    return FormPanel(
+        form,
+        lambda typed: RecordLobbyingApproach(pledge_id=charter.id, **typed),
+        title=_("Lobbying contacts"),
+        hint="{}. {}".format(*format_lobbying_status(lobbying)),
+        verb=_("Save"),
+        drafts=context.drafts,
+        draft_name=f"approach:new:{charter.id}",
+    )

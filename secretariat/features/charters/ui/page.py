@@ -48,7 +48,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.list_pane import ListPane
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu, popup_under_button
-from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, SideForm
+from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.page_base import Page
@@ -66,6 +66,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.card_figure import CardFigure
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState
 from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar, ResultStrip
@@ -391,7 +392,7 @@ class ChartersPage(Page):
     # Forms
 
     @needs(Permission.SECRETARIAT)
-    def _open_signing_form(self, form: SideForm, save: Callable[[S], object], then: Callable[[], object]) -> None:
+    def _open_signing_form(self, form: FormPanel, save: Callable[[S], object], then: Callable[[], object]) -> None:
         """Open a form of signatures. The date and method of a new one are offered again for the next."""
 
         def save_and_return(command: S) -> S:

@@ -34,12 +34,12 @@ from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import icon_button
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
-from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
-class MandateEditor(RecordEditor):
+class MandateEditor(FormPanel):
     """Edit a mandate and produce a ``SaveMandate`` command for the parent view to run."""
 
     def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
@@ -188,7 +188,7 @@ class MandateEditor(RecordEditor):
         )
 
 
-class CommitteeEditor(RecordEditor):
+class CommitteeEditor(FormPanel):
     """Edit a committee and produce a ``SaveCommittee`` command."""
 
     delete_requested = Signal(object)  # the CommitteeRow
@@ -220,7 +220,7 @@ class CommitteeEditor(RecordEditor):
         self.delete_button = icon_button(
             "trash", _("Delete this committee"), kind="danger", on=lambda: self.delete_requested.emit(self._committee)
         )
-        self.foot.insertWidget(0, self.delete_button)
+        self.form_footer.buttons.insertWidget(0, self.delete_button)
 
     def open_committee(self, body: CommitteeRow | None) -> None:
         """Open the form for a committee, or for a new one if None."""

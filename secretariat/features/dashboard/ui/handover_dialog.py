@@ -76,9 +76,8 @@ class HandoverDialog(ModalDialog):
         for widget in (label(summary, wrap=True), self.form, self.warning):
             self.body.addWidget(widget)
         self.body.addStretch(1)
-        self.add_button(_("Cancel"), on=self.reject)
-        self.submit_button = self.add_button(
-            _("Choose a USB drive or a folder…"), "primary", icon="folder", on=self.submit, is_default=True
+        self.submit_button = self.add_form_buttons(
+            _("Choose a USB drive or a folder…"), icon="folder", on=self.submit, is_default=True
         )
         self.enable_draft(context.drafts, self.form.draft_name, self.form)
         self.form.focus(next(iter(self.form.fields)))

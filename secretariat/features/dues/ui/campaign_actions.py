@@ -83,10 +83,7 @@ class RequestDuesDialog(ModalDialog):
         self._left_out = column()
         self.jobs = JobProgressBar()
         self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.refresh_preview)
-        self.cancel = self.add_button(_("Cancel"), on=self.reject)
-        self.call_button = self.add_button(
-            _("Request the dues"), "primary", icon="check", on=self.call_dues, is_default=True
-        )
+        self.call_button = self.add_form_buttons(_("Request the dues"), on=self.call_dues, is_default=True)
         self.call_button.setEnabled(False)
 
     def add_date_fields(self, called_on: date, due_on: date) -> None:

@@ -65,7 +65,7 @@ from secretariat.ui.badge_and_gauge_painting import BarPart, PillSpec
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
-from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, SIDE_PANEL_WIDTH, ListWithSidePanel, SideForm
+from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, SIDE_PANEL_WIDTH, ListWithSidePanel
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -85,6 +85,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.card_figure import CardFigure
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Inspector, Panel, SidePanelSection
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.stepper_and_timeline import TimelineItem, TimelineWidget
@@ -736,11 +737,11 @@ class DebtsView(QWidget):
         self.list.table.setFocus()
 
     @needs(Permission.MONEY)
-    def _open_form(self, form: SideForm) -> None:
+    def _open_form(self, form: FormPanel) -> None:
         self._show_form(form)
         form.recorded.connect(partial(submit_due_command, self._context, form))
 
-    def _show_form(self, form: SideForm) -> None:
+    def _show_form(self, form: FormPanel) -> None:
         self._selection_timer.stop()
         self._update_inspector()
         self._split.open_form(form)

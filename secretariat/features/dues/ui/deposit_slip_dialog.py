@@ -48,8 +48,7 @@ class DepositSlipDialog(ModalDialog):
         if len(banks) > 1:
             self.form.add("account_id", _("Bank"), self.bank, 6)
         fill_layout(self.body, self.form, self.summary, self.strip, None)
-        self.add_button(_("Cancel"), on=self.reject)
-        self.save_button = self.add_button(_("Make the slip"), "primary", icon="check", on=self.submit, is_default=True)
+        self.save_button = self.add_form_buttons(_("Make the slip"), on=self.submit, is_default=True)
         self.form.changed.connect(self._update_summary)
         self.form.submitted.connect(self.submit)
         self._update_summary()

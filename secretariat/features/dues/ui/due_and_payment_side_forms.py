@@ -34,20 +34,20 @@ from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
 from secretariat.features.ledger.rules import ZERO, PaymentMethod, PaymentReversal
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_choices import build_payer_picker
-from secretariat.ui.actions import act, submit_form_command
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
-from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.permissions import with_permission
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
-def build_adjust_due_form(due: DueRow, currency_code: str, drafts: FormDrafts) -> SideForm:
+def build_adjust_due_form(due: DueRow, currency_code: str, drafts: FormDrafts) -> FormPanel:
     """Build the form that changes the amount of a due, for a reduction or waiver."""
     form = FormWidget()
     form.add("amount", _("New amount"), MoneyEdit(due.called, currency=get_currency(currency_code)), required=True)
@@ -65,18 +65,18 @@ def build_adjust_due_form(due: DueRow, currency_code: str, drafts: FormDrafts) -
     def build_command(values: Mapping[str, Any]) -> AdjustDue:
         return AdjustDue(id=due.id, version=due.version, **values)
 
-    return SideForm(
-        _("Change the amount due"),
-        sentence,
+    return FormPanel(
         form,
         build_command,
+        title=_("Change the amount due"),
+        hint=sentence,
         verb=_("Change the amount"),
         drafts=drafts,
         draft_name=f"due-amount:{due.id}",
     )
 
 
-def build_cancel_due_form(dues: Sequence[DueRow], drafts: FormDrafts) -> SideForm:
+def build_cancel_due_form(dues: Sequence[DueRow], drafts: FormDrafts) -> FormPanel:
     """Build the form that cancels dues called by mistake, all for the same reason."""
     form, first = FormWidget(), dues[0]
     form.add_text("reason", pgettext("dues", "Reason"), required=True)
@@ -93,12 +93,18 @@ def build_cancel_due_form(dues: Sequence[DueRow], drafts: FormDrafts) -> SideFor
     def build_commands(values: Mapping[str, Any]) -> tuple[CancelDue, ...]:
         return tuple(CancelDue(id=due.id, version=due.version, reason=values["reason"]) for due in dues)
 
-    return SideForm(
-        title, sentence, form, build_commands, verb=title, drafts=drafts, draft_name=f"due-cancelled:{first.id}"
+    return FormPanel(
+        form,
+        build_commands,
+        title=title,
+        hint=sentence,
+        verb=title,
+        drafts=drafts,
+        draft_name=f"due-cancelled:{first.id}",
     )
 
 
-def build_follow_up_form(due: DueRow, today: date, drafts: FormDrafts) -> SideForm:
+def build_follow_up_form(due: DueRow, today: date, drafts: FormDrafts) -> FormPanel:
     """Build the form that records a dispute, promised date or planned direct debit on a due."""
     form = FormWidget()
     form.add("promised_on", _("Promised for"), DateEdit(DateTense.COMING, due.promised_on, today=lambda: today), 8)
@@ -122,18 +128,18 @@ def build_follow_up_form(due: DueRow, today: date, drafts: FormDrafts) -> SideFo
     def build_command(values: Mapping[str, Any]) -> SetDueFollowUp:
         return SetDueFollowUp(id=due.id, version=due.version, **values)
 
-    return SideForm(
-        _("Dues follow-up") if due.is_due else _("Follow-up"),
-        sentence,
+    return FormPanel(
         form,
         build_command,
+        title=_("Dues follow-up") if due.is_due else _("Follow-up"),
+        hint=sentence,
         verb=_("Save the follow-up"),
         drafts=drafts,
         draft_name=f"due-followed:{due.id}",
     )
 
 
-def build_debtor_note_form(debt: DebtRow, today: date, drafts: FormDrafts) -> SideForm:
+def build_debtor_note_form(debt: DebtRow, today: date, drafts: FormDrafts) -> FormPanel:
     """Build the form that records a conversation with a debtor and any promised date."""
     form = FormWidget()
     form.add_text("text", _("Summary of the exchange"), required=True)
@@ -144,18 +150,18 @@ def build_debtor_note_form(debt: DebtRow, today: date, drafts: FormDrafts) -> Si
         8,
         help=_("No reminder is sent before this date."),
     )
-    return SideForm(
-        _("Note an exchange"),
-        debt.name,
+    return FormPanel(
         form,
         lambda values: RecordDebtorNote(party_id=debt.dues[0].party_id, is_about_dues=debt.is_for_dues, **values),
+        title=_("Note an exchange"),
+        hint=debt.name,
         verb=_("Save the exchange"),
         drafts=drafts,
         draft_name=f"debtor-heard:{debt.id}",
     )
 
 
-def build_instalments_form(due: DueRow, currency_code: str, today: date, drafts: FormDrafts) -> SideForm:
+def build_instalments_form(due: DueRow, currency_code: str, today: date, drafts: FormDrafts) -> FormPanel:
     """Build the form that splits a due's balance into equal monthly instalments."""
     form = FormWidget()
     count = CountEdit(N_("Enter a number from 2 to 99."), minimum=2, max_digits=2)
@@ -175,11 +181,11 @@ def build_instalments_form(due: DueRow, currency_code: str, today: date, drafts:
         parts = build_monthly_instalments(due.balance, values["count"], values["due_on"], get_currency(currency_code))
         return AgreeInstalments(id=due.id, version=due.version, parts=parts)
 
-    return SideForm(
-        _("Pay in instalments"),
-        sentence,
+    return FormPanel(
         form,
         build_command,
+        title=_("Pay in instalments"),
+        hint=sentence,
         verb=_("Create the instalments"),
         drafts=drafts,
         draft_name=f"due-parted:{due.id}",
@@ -207,7 +213,7 @@ class _ReversalSelector(SegmentedControl):
         self.value_changed.emit(self.current())
 
 
-def build_refund_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> SideForm:
+def build_refund_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> FormPanel:
     """Build the form that records a refund of a payment's credit."""
     form = FormWidget()
     form.add(
@@ -231,36 +237,36 @@ def build_refund_form(payment: PaymentRow, currency_code: str, today: date, draf
         number=payment.number,
     )
     make = partial(RefundCredit, id=payment.id, version=payment.version)
-    return SideForm(
-        _("Refund the credit"),
-        sentence,
+    return FormPanel(
         form,
         lambda values: make(**values),
+        title=_("Refund the credit"),
+        hint=sentence,
         verb=_("Record the refund"),
         drafts=drafts,
         draft_name=f"payment-refunded:{payment.id}",
     )
 
 
-def build_gift_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> SideForm:
+def build_gift_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> FormPanel:
     """Build the form that turns a payment's credit into a gift, dated today if the payment is of an earlier year."""
     form, day = FormWidget(), payment.paid_on if payment.paid_on.year == today.year else today
     amount = MoneyEdit(payment.credit, currency=get_currency(currency_code))
     form.add("amount", pgettext("payment", "Amount"), amount, 6, required=True)
     form.add("given_on", _("Date of the gift"), DateEdit(DateTense.PAST, day, today=lambda: today), 6, required=True)
     make = partial(GiveCredit, id=payment.id, version=payment.version)
-    return SideForm(
-        _("Turn the credit into a gift"),
-        _("This amount becomes a gift from {name}. It will pay no dues.", name=payment.name),
+    return FormPanel(
         form,
         lambda values: make(**values),
+        title=_("Turn the credit into a gift"),
+        hint=_("This amount becomes a gift from {name}. It will pay no dues.", name=payment.name),
         verb=_("Record the gift"),
         drafts=drafts,
         draft_name=f"payment-given:{payment.id}",
     )
 
 
-def build_bounce_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> SideForm:
+def build_bounce_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> FormPanel:
     """Build the form that records a payment returned unpaid, with the bank's fee."""
     form = FormWidget()
     form.add("ended_on", _("Unpaid on"), DateEdit(DateTense.PAST, today, today=lambda: today), 6, required=True)
@@ -282,11 +288,11 @@ def build_bounce_form(payment: PaymentRow, currency_code: str, today: date, draf
             fee=values["fee"] or ZERO,
         )
 
-    return SideForm(
-        _("Returned unpaid"),
-        sentence,
+    return FormPanel(
         form,
         build_command,
+        title=_("Returned unpaid"),
+        hint=sentence,
         verb=_("Save"),
         drafts=drafts,
         draft_name=f"payment-bounced:{payment.id}",
@@ -295,7 +301,7 @@ def build_bounce_form(payment: PaymentRow, currency_code: str, today: date, draf
 
 def build_assign_payment_form(
     payment: PaymentRow, payers: Sequence[PayerRow], currency_code: str, drafts: FormDrafts
-) -> SideForm:
+) -> FormPanel:
     """Build the form that assigns a payment to another member."""
     form = FormWidget()
     member = build_payer_picker(payers)
@@ -313,11 +319,11 @@ def build_assign_payment_form(
         name=payment.name,
     )
     make = partial(AssignPayment, id=payment.id, version=payment.version)
-    return SideForm(
-        _("Change the member"),
-        sentence,
+    return FormPanel(
         form,
         lambda values: make(**values),
+        title=_("Change the member"),
+        hint=sentence,
         verb=_("Change the member"),
         drafts=drafts,
         draft_name=f"payment-assigned:{payment.id}",
@@ -326,7 +332,7 @@ def build_assign_payment_form(
 
 def build_cancel_payment_form(
     payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts, *, has_bank: bool
-) -> SideForm:
+) -> FormPanel:
     """Build the form that cancels a payment, such as a bounced cheque or a duplicate."""
     form = FormWidget()
     form.add_text("reason", pgettext("dues", "Reason"), required=True, help=_("For example: insufficient funds."))
@@ -373,11 +379,11 @@ def build_cancel_payment_form(
             fee=(ending is PaymentReversal.BOUNCED and values["fee"]) or ZERO,
         )
 
-    return SideForm(
-        _("Cancel the payment"),
-        sentence,
+    return FormPanel(
         form,
         build_command,
+        title=_("Cancel the payment"),
+        hint=sentence,
         verb=_("Cancel the payment"),
         drafts=drafts,
         draft_name=f"payment-cancelled:{payment.id}",
@@ -385,7 +391,7 @@ def build_cancel_payment_form(
 
 
 def build_due_actions(
-    due: DueRow, code: str, today: date, context: UiContext, show: Callable[[SideForm], object]
+    due: DueRow, code: str, today: date, context: UiContext, show: Callable[[FormPanel], object]
 ) -> list[DueMenuAction]:
     """Build the (label, callback) menu actions for an uncancelled due.
 
@@ -418,7 +424,7 @@ def get_single_row(table: RowTableView, context: UiContext) -> Any:
     return table.current_row()
 
 
-def submit_due_command(context: UiContext, form: SideForm, command: object) -> None:
+def submit_due_command(context: UiContext, form: FormPanel, command: object) -> None:
     """Execute a side form's dues command, then close the form or show the error."""
     dues = context.opened.dues
     handlers: dict[type, Callable[[Any], None]] = {
@@ -428,13 +434,4 @@ def submit_due_command(context: UiContext, form: SideForm, command: object) -> N
         AgreeInstalments: dues.agree_instalments,
         RecordDebtorNote: dues.record_debtor_note,
     }
-
-    submit_form_command(
-        context,
-        form.form,
-        command,
-        handlers[type(command)],
-        on_done=lambda _result: form.discard(),
-        on_refused=form.show_error,
-        owner=form,
-    )
+    form.execute_command(context, command, handlers[type(command)])

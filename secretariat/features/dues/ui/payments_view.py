@@ -39,10 +39,10 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
 )
 from secretariat.features.ledger.rules import ZERO, PaymentMethod
 from secretariat.features.members.rows import PayerRow
-from secretariat.ui.actions import act, submit_form_command
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
-from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH, ListWithSidePanel, SideForm
+from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH, ListWithSidePanel
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import (
@@ -53,6 +53,7 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     with_accessible_name,
 )
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, SidePanel
 from secretariat.ui.widgets.page_header import PageHeader
@@ -337,27 +338,16 @@ class PaymentsView(QWidget):
         if self.inspector.bounce.isEnabled():
             self._act_on_current(build_bounce_form, self._app.dues.cancel_payment)
 
-    def _act_on_current(self, build_form: Callable[..., SideForm], record: Callable[[Any], object]) -> None:
+    def _act_on_current(self, build_form: Callable[..., FormPanel], record: Callable[[Any], object]) -> None:
         if (payment := get_single_row(self.list.table, self._context)) is not None and payment.cancelled_on is None:
             code, today = self.column_context.currency, self.column_context.today
             self._open_form(build_form(payment, code, today, self._context.drafts), record)
 
     @needs(Permission.MONEY)
-    def _open_form(self, form: SideForm, record: Callable[[Any], object]) -> None:
-        def submit(command: object) -> None:
-            submit_form_command(
-                self._context,
-                form.form,
-                command,
-                record,
-                on_done=lambda _result: form.discard(),
-                on_refused=form.show_error,
-                owner=form,
-            )
-
+    def _open_form(self, form: FormPanel, record: Callable[[Any], object]) -> None:
         self._split.open_form(form)
         form.closed.connect(self._leave_form)
-        form.recorded.connect(submit)
+        form.recorded.connect(lambda command: form.execute_command(self._context, command, record))
 
     def _leave_form(self) -> None:
         self.list.table.setFocus()

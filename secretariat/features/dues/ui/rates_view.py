@@ -67,13 +67,13 @@ class RatesView(QWidget):
         self.prices = SeasonPricesForm(context)
         self.editor = self.prices.rates
         self.save_button = button(_("Save"), "primary", icon="check", on=self.save, needs=Permission.MONEY)
-        self.revert = button(_("Cancel"), on=self._show_saved_prices)
+        self.revert = button(_("Discard the draft"), "quiet", on=self._show_saved_prices)
         self.unsaved = label(_("Not saved"), "small", tone="warn")
         restrict(Permission.MONEY, self.prices)
         card = CardPanel(margins=(20, 16, 20, 16), spacing=12)
         card.setMaximumWidth(_CARD_WIDTH)
         card.add(self.prices, self.prices.strip)
-        card.add(row(None, self.unsaved, self.revert, self.save_button))
+        card.add(row(self.unsaved, self.revert, None, self.save_button))
         body = Panel("window", margins=(16, 12, 16, 12))
         body.add(row((card, 100), None), None)
         self.header.add_filters(self.season_choice)
@@ -203,8 +203,7 @@ class NewSeasonDialog(ModalDialog):
         rates.add(label(_("Keep or change the rates"), "strong"), self.prices, None)
         note = ResultStrip("info", staying, _describe_renewal(season))
         fill_layout(self.body, (ScrollColumn(rates), 1), self.prices.strip, note)
-        self.add_button(_("Cancel"), on=self.reject)
-        self.save_button = self.add_button(_("Save"), "primary", icon="check", on=self.submit, is_default=True)
+        self.save_button = self.add_form_buttons(_("Save"), on=self.submit, is_default=True)
 
     def submit(self) -> None:
         """Save the season's prices and close, or show why they were refused."""
@@ -270,8 +269,7 @@ class ActivityPricesDialog(ModalDialog):
         rows = Panel("surface", margins=(0, 0, 8, 0))
         rows.add(self.editor, None)
         fill_layout(self.body, (ScrollColumn(rows), 1), self.strip)
-        self.add_button(_("Cancel"), on=self.reject)
-        self.add_button(_("Save"), "primary", icon="check", on=self.submit, is_default=True)
+        self.add_form_buttons(_("Save"), on=self.submit, is_default=True)
         self.editor.setFocus()
 
     def submit(self) -> None:
@@ -314,8 +312,7 @@ class NewRateDialog(ModalDialog):
         self.form.submitted.connect(self.submit)
         self.strip.set_result("bad", "")
         fill_layout(self.body, self.form, self.strip, None)
-        self.add_button(_("Cancel"), on=self.reject)
-        self.add_button(_("Add"), "primary", icon="check", on=self.submit, is_default=True)
+        self.add_form_buttons(_("Add"), on=self.submit, is_default=True)
         self.enable_draft(context.drafts, "new-rate", self.form)
         self.form.focus("name")
 

@@ -64,7 +64,7 @@ from secretariat.features.members.commands import BulkChange
 from secretariat.features.members.rules import State
 from secretariat.ui.actions import act
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
-from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, ListWithSidePanel, SideForm
+from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, ListWithSidePanel
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
@@ -74,6 +74,7 @@ from secretariat.ui.widgets.basic_controls import (
     column,
     with_accessible_name,
 )
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
@@ -497,11 +498,11 @@ class SeasonView(QWidget):
     # The side panel
 
     @needs(Permission.MONEY)
-    def _open_form(self, form: SideForm) -> None:
+    def _open_form(self, form: FormPanel) -> None:
         self._show_form(form)
         form.recorded.connect(partial(submit_due_command, self._context, form))
 
-    def _show_form(self, form: SideForm) -> None:
+    def _show_form(self, form: FormPanel) -> None:
         self._split.open_form(form)
         form.closed.connect(self._leave_form)
         form.closed.connect(self.list.table.setFocus)

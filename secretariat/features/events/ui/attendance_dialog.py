@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from PySide6.QtCore import QModelIndex, QSize
-from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.i18n import _, ngettext
@@ -17,10 +16,9 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import button, label, row
-from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.form_frame import FormErrorSummary
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
-from secretariat.ui.widgets.record_editor import FormErrorSummary
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
@@ -61,8 +59,7 @@ class EventAttendanceDialog(ModalDialog):
         self.body.addWidget(self.charges_price)
         self.body.addWidget(self.problems)
         self.charges_price.setVisible(bool(detail.member_price or detail.guest_price))
-        self.add_button(_("Cancel"), on=self.reject)
-        self.save = self.add_button(_("Save"), "primary", icon="check", on=self._save)
+        self.save = self.add_form_buttons(_("Save"), on=self._save)
         self.table.ticked.connect(self._tick)
         self.table.clicked.connect(self._on_cell_clicked)
         self.search.textChanged.connect(self._show_people)
@@ -145,13 +142,6 @@ class EventAttendanceDialog(ModalDialog):
             self, _("Close without saving?"), _("Your ticks will be lost."), verb=_("Close without saving")
         ):
             super().reject()
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Save on Ctrl+Enter."""
-        if is_submit_key(event):
-            self._save()
-        else:
-            super().keyPressEvent(event)
 
 
 def _format_origin(person: AttendanceListRow) -> str:

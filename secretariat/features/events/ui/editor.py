@@ -34,8 +34,8 @@ from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button, column, label
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
-from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
@@ -292,7 +292,7 @@ class EventForm(FormWidget):
         return _build_end_before_start_error() if is_wrong else None
 
 
-class EventEditor(RecordEditor):
+class EventEditor(FormPanel):
     """Emit a ``CreateEvent`` or ``EditEvent`` command through ``recorded`` for the page to run."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:

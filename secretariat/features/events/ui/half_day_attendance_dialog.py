@@ -34,8 +34,8 @@ from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, label, row
+from secretariat.ui.widgets.form_frame import FormErrorSummary
 from secretariat.ui.widgets.layout_containers import wrap_in_card
-from secretariat.ui.widgets.record_editor import FormErrorSummary
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 Index = QModelIndex | QPersistentModelIndex
@@ -263,9 +263,8 @@ class HalfDaysDialog(ModalDialog):
         self.body.addLayout(row(self.add, self.change, self.remove, None, self.hint))
         self.body.addWidget(self.problems)
         self.body.addWidget(wrap_in_card(self.grid), 1)
-        self.add_button(_("Close"), on=self.reject)
-        self.certify = self.add_button(
-            _("Certificates of completion…"), "primary", icon="printer", on=self._choose_certificates
+        self.certify = self.add_form_buttons(
+            _("Certificates of completion…"), icon="printer", on=self._choose_certificates
         )
         self.grid.toggled.connect(self._toggle)
         self.grid.moved.connect(self._update_buttons)

@@ -181,7 +181,7 @@ class EvotingDialog(ModalDialog):
         self._pages.setCurrentWidget(self.export_view if prepares else self.import_view if preview else self._drop_page)
         is_narrow = self.width() < theme.current().px(_NARROW_WIDTH)
         self.head.setContentsMargins(*((20, 8, 14, 6) if is_narrow else (26, 16, 20, 12)))
-        self.footer.setContentsMargins(*((20, 8, 20, 8) if is_narrow else (26, 14, 26, 16)))
+        self.form_footer.box.setContentsMargins(*((20, 8, 20, 8) if is_narrow else (26, 14, 26, 16)))
         for view in (self.export_view, self.import_view):
             view.arrange(is_narrow=is_narrow, shows_cards=self._shows_cards or not is_narrow)
         self.flip.setVisible(is_narrow and (prepares or preview is not None))

@@ -27,8 +27,8 @@ from secretariat.features.gifts.rules import BeneficiaryQuality
 from secretariat.features.ledger.rules import ZERO, PaymentMethod
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.file_button import FileButton
-from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -50,7 +50,7 @@ def _show_fields_for(form: FormWidget, choice: ComboField, value: object, *keys:
     update()
 
 
-def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> SideForm:
+def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> FormPanel:
     """Build the form in which the association states that it may issue tax receipts, and completes its identity."""
     form, quality = FormWidget(), ComboField([(None, ""), *((kind, _(kind.label)) for kind in BeneficiaryQuality)])
     form.add("quality", _("Type of organisation"), quality, required=True)
@@ -90,19 +90,18 @@ def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> S
             del fields["purpose"]  # it may have been changed in the settings meanwhile
         return SaveEntitlement(version=entitlement.version, **fields)
 
-    return SideForm(
-        _("Tax receipts"),
-        warning,
+    return FormPanel(
         form,
         build_command,
+        title=_("Tax receipts"),
+        hint=warning,
         verb=_("Save"),
         drafts=context.drafts,
         draft_name="tax-entitlement",
-        is_long=True,
     )
 
 
-def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, is_yearly: bool) -> SideForm:
+def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, is_yearly: bool) -> FormPanel:
     """Build the form that issues the receipt of a gift, or of all its donor's gifts of that calendar year."""
     form, year = FormWidget(), gift.given_on.year
     of_year = list_pending_in(donor, year)
@@ -140,19 +139,18 @@ def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, i
         keys = tuple(one.key for one in (of_year if fields.pop("scope") == "year" else [gift]))
         return IssueTaxReceipt(gift_keys=keys, is_company=fields.pop("kind") == "company", **fields)
 
-    return SideForm(
-        _("Tax receipt"),
-        _("The receipt gets its number now and cannot be changed afterwards."),
+    return FormPanel(
         form,
         build_command,
+        title=_("Tax receipt"),
+        hint=_("The receipt gets its number now and cannot be changed afterwards."),
         verb=_("Issue the receipt"),
         drafts=context.drafts,
         draft_name=f"tax-receipt:{gift.transaction_id}",
-        is_long=True,
     )
 
 
-def build_yearly_receipts_form(context: UiContext, book: GiftBook) -> SideForm:
+def build_yearly_receipts_form(context: UiContext, book: GiftBook) -> FormPanel:
     """Build the form that issues one receipt per donor; its command is the calendar year."""
     period = book.declaration.period
     years = {gift.given_on.year for donor in book.all_donors for gift in donor.pending} or {period.year}
@@ -185,25 +183,25 @@ def build_yearly_receipts_form(context: UiContext, book: GiftBook) -> SideForm:
     form.set_values({"year": period.year if period.year in years else max(years)})
     choice.currentIndexChanged.connect(lambda _index: update_summary())
     update_summary()
-    return SideForm(
-        _("Receipts of the year"),
-        _("Each donor gets one receipt for the gifts that have none yet."),
+    return FormPanel(
         form,
         lambda values: values["year"],
+        title=_("Receipts of the year"),
+        hint=_("Each donor gets one receipt for the gifts that have none yet."),
         verb=_("Issue the receipts"),
         drafts=context.drafts,
         draft_name="tax-receipts",
     )
 
 
-def build_receipt_cancellation_form(context: UiContext, receipt: TaxReceiptRow) -> SideForm:
+def build_receipt_cancellation_form(context: UiContext, receipt: TaxReceiptRow) -> FormPanel:
     form = FormWidget()
     form.add_text("reason", pgettext("dues", "Reason"), required=True)
-    return SideForm(
-        _("Cancel the tax receipt {number}", number=receipt.number),
-        _("Tell {name} not to use this receipt. You can then issue another one.", name=receipt.donor.name),
+    return FormPanel(
         form,
         lambda values: CancelTaxReceipt(id=receipt.id, **values),
+        title=_("Cancel the tax receipt {number}", number=receipt.number),
+        hint=_("Tell {name} not to use this receipt. You can then issue another one.", name=receipt.donor.name),
         verb=_("Cancel the receipt"),
         drafts=context.drafts,
         draft_name=f"tax-receipt-cancelled:{receipt.id}",

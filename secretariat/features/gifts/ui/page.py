@@ -34,11 +34,11 @@ from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListedRow, ListGroupPage, ListPage
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary
-from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, set_shown, wrap_layout
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
@@ -73,7 +73,7 @@ class _BookList(ListPage[R]):
     def format_amount(self, amount: Decimal) -> str:
         return format_money(amount, self.book.currency) if self.book else ""
 
-    def show_form(self, form: SideForm, save: Callable[[Any], Any], then: Callable[[Any], object] = bool) -> None:
+    def show_form(self, form: FormPanel, save: Callable[[Any], Any], then: Callable[[Any], object] = bool) -> None:
         self.pane.show_form(form, save, then)
 
     def send_receipts(self, *receipt_ids: int) -> None:

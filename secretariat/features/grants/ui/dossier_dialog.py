@@ -8,7 +8,6 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QPoint, QSize, Qt
-from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.errors import UserError
@@ -45,11 +44,10 @@ from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import notify_file_saved
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.basic_controls import KeyCap, button, column, icon_button, label, make_stack, row
+from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, make_stack, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.file_drop import FileDropOverlay
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.pdf_preview import PdfPreview
@@ -298,8 +296,7 @@ class GrantDossierDialog(ModalDialog):
         self.footer.insertWidget(0, self.format_selector)
         self.footer.insertWidget(1, self.size_label)
         self.complete = self.add_button(format_complete_button_label(self.dossier), icon="edit", on=self._open_answers)
-        self.save_button = self.add_button(_("Save the grant file"), "primary", icon="download", on=self.save)
-        self.footer.addWidget(KeyCap("Ctrl+Return"))
+        self.save_button = self.add_form_buttons(_("Save the grant file"), icon="download", on=self.save)
 
     def _build_columns(self) -> list[TableColumn]:
         fixed = partial(TableColumn, is_sortable=False)  # rows keep the order of the dossier
@@ -342,13 +339,6 @@ class GrantDossierDialog(ModalDialog):
         super().open()
         self.table.select_id(self.document_kind)
         self.table.setFocus()
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Save the dossier on Ctrl+Enter."""
-        if is_submit_key(event):
-            self.save()
-        else:
-            super().keyPressEvent(event)
 
     # Display
 

@@ -458,8 +458,8 @@ class MailAccountDialog(ModalDialog):
         self.methods_button = button(_("Other ways to send"), "link", on=self._expand_methods)
         self.footer.insertWidget(0, self.server_button)
         self.footer.insertWidget(1, self.methods_button)
-        self.cancel = self.add_button(_("Cancel"), on=self.reject)
         self.not_received_button = self.add_button(_("Nothing received"), on=self._on_not_received)
+        self.cancel = self.add_button(_("Close"), on=self.reject)
         self.test = self.add_button(_("Test"), "primary", icon="refresh", on=self.run_account_test)
         self.use_button = self.add_button(
             _("Received, use this address"), "primary", icon="check", on=self._save_account

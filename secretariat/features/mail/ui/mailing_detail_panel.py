@@ -54,8 +54,9 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.charts import StackBar
-from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
+from secretariat.ui.widgets.draft_autosave_badge import FormDraft
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.form_footer import FormFooter
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.inspector_items import EntryList, ListEntry
 from secretariat.ui.widgets.layout_containers import Panel, SectionTitle, SidePanel, SidePanelSection
@@ -158,20 +159,12 @@ class FailedDeliveryRow(QWidget):
             form.add_text("city", _("City"), detail.city, span=8, required=True)
         form.set_values({})  # treat the prefilled values as unmodified
         form.submitted.connect(lambda: self._save_address(form, detail))
-        draft = DraftAutosavePill(self._context.drafts, f"address:{self.message.id}", form)
-
-        def cancel() -> None:
-            draft.discard()
-            self._close_form()
-
-        buttons = row(
-            button(_("Save"), "primary", on=lambda: self._save_address(form, detail), compact=True),
-            button(_("Cancel"), "quiet", on=cancel, compact=True),
-            None,
-            draft,
-            spacing=4,
-        )
-        self._main_layout.addWidget(wrap_layout(column(form, buttons, margins=(26, 0, 0, 6))))
+        footer = FormFooter()
+        footer.add_form_buttons(_("Save"), on=form.submitted.emit, on_close=self._close_form)
+        draft = FormDraft(self._context.drafts, form)
+        footer.follow_draft(draft, self._close_form)
+        draft.begin(f"address:{self.message.id}")
+        self._main_layout.addWidget(wrap_layout(column(form, footer, margins=(26, 0, 0, 6))))
         self.fix_button.hide()
         form.focus("email" if self.message.channel is Channel.EMAIL else "street")
 

@@ -239,8 +239,7 @@ class MarkSentDialog(ModalDialog):
         self._date_row = FieldRow(pgettext("date field", "Sent on"), self.day)
         self.body.addLayout(row((self._date_row, 1), (FieldRow(_("Find"), self.search), 1), spacing=16))
         self.body.addWidget(wrap_in_card(self.table), 1)
-        self.add_button(_("Cancel"), on=self.reject)
-        self.record = self.add_button("", "primary", icon="check", on=self._record, is_default=True)
+        self.record = self.add_form_buttons("", on=self._record, is_default=True)
         self.table.selection_count.connect(self._update_button)
         self.table.setFocus()
         self._live = LiveQuery(self, context, lambda app: app.outbox.messages(mailing_id), self._show)
@@ -305,10 +304,7 @@ class ReturnedLetterDialog(ModalDialog, ScanHandler):
         self.body.addWidget(wrap_in_card(self.table), 1)
         self.body.addWidget(FieldRow(_("Reason for the return"), self.reason))
         self.body.addWidget(self.status_label)
-        self.add_button(_("Close"), on=self.accept)
-        self.record_button = self.add_button(
-            _("Record the return"), "primary", icon="check", on=self._record_return, is_default=True
-        )
+        self.record_button = self.add_form_buttons(_("Record the return"), on=self._record_return, is_default=True)
         self._live = LiveQuery(self, context, self._load_letters, self._show_letters)
         self.search.searched.connect(lambda _text: self._live.reload())
         self.search.list_focus_requested.connect(self.table.setFocus)

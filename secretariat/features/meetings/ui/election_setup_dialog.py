@@ -130,7 +130,7 @@ class ElectionSetupDialog(ModalDialog):
         self.delete_button = button(_("Delete the election"), "quiet", icon="trash", on=self._delete_election)
         self.footer.insertWidget(0, self.delete_button)
         self.delete_button.hide()
-        self.record = self.add_button(_("Save"), "primary", icon="check", on=self.save)
+        self.record = self.add_form_buttons(_("Save"), on=self.save)
         self.form.submitted.connect(self.save)
         seats.textEdited.connect(self._on_seats_edited)
         context.feed.changed.connect(self._on_data_changed)

@@ -30,10 +30,10 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.form_to_command import build_command_from_form
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
-from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 _COMMITTEE_KINDS = {
@@ -164,7 +164,7 @@ class MeetingForm(FormWidget):
         return self.today
 
 
-class MeetingEditor(RecordEditor):
+class MeetingEditor(FormPanel):
     """Edit a meeting and emit a ``SaveMeeting`` for the page to run."""
 
     def __init__(
@@ -240,7 +240,7 @@ class MeetingEditor(RecordEditor):
         )
 
 
-class AgendaItemEditor(RecordEditor):
+class AgendaItemEditor(FormPanel):
     """Edit an agenda item beside its meeting and emit a ``SaveAgendaItem``."""
 
     def __init__(self, context: UiContext) -> None:
@@ -259,7 +259,7 @@ class AgendaItemEditor(RecordEditor):
         )
 
 
-class DocumentTitleEditor(RecordEditor):
+class DocumentTitleEditor(FormPanel):
     """Emit a ``SaveDocument`` without a file, to announce an expected document or to rename one."""
 
     def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
@@ -328,8 +328,8 @@ class SecondMeetingDialog(ModalDialog):
             )
         )
         fill_layout(self.body, self.form, self.error_strip, None)
-        self.call = self.add_button(
-            _("Prepare the second meeting"), "primary", icon="calendar", on=self._submit, is_default=True
+        self.call = self.add_form_buttons(
+            _("Prepare the second meeting"), icon="calendar", on=self._submit, is_default=True
         )
         self.form.submitted.connect(self._submit)
         held_on = self.form.fields["held_on"].control

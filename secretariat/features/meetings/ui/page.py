@@ -51,10 +51,10 @@ from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, make_stack, row
 from secretariat.ui.widgets.file_drop import FileDropFilter
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
 from secretariat.ui.widgets.page_header import PageHeader
-from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_view import RowTableView
 
 if TYPE_CHECKING:
@@ -65,7 +65,7 @@ if TYPE_CHECKING:
     from secretariat.features.meetings.ui.short_minutes.view import ShortMinutesView
 
 P = TypeVar("P", bound="MeetingSubview | MinutesView")
-E = TypeVar("E", bound=RecordEditor)
+E = TypeVar("E", bound=FormPanel)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

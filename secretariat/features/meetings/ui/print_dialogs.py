@@ -199,10 +199,7 @@ class ExtractDialog(ModalDialog):
             (ScrollColumn(holder), 1),
             form,
         )
-        self.cancel = self.add_button(_("Cancel"), on=self.reject)
-        self.submit_button = self.add_button(
-            _("Show the extract"), "primary", icon="file", on=self.submit, is_default=True
-        )
+        self.submit_button = self.add_form_buttons(_("Show the extract"), icon="file", on=self.submit, is_default=True)
         form.submitted.connect(self.submit)
         for box in self.boxes.values():
             box.toggled.connect(lambda _is_on: self._update_count())
@@ -287,9 +284,8 @@ class PrefecturePackDialog(ModalDialog):
                 on=lambda: self._attach_statutes(detail),
                 needs=Permission.SECRETARIAT,
             )
-        self.cancel = self.add_button(_("Cancel"), on=self.reject)
-        self.submit_button = self.add_button(
-            _("Save the folder…"), "primary", icon="folder", on=self.submit, is_default=True
+        self.submit_button = self.add_form_buttons(
+            _("Save the folder…"), icon="folder", on=self.submit, is_default=True
         )
         self.submit_button.setFocus()
 

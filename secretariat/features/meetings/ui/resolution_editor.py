@@ -16,15 +16,15 @@ from secretariat.features.meetings.voting.rows import ResolutionRow
 from secretariat.features.meetings.voting.rules.enums import METHOD_LABELS, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 AS_STATUTES = ""
 HALF = "1/2+"
 
 
-class ResolutionEditor(RecordEditor):
+class ResolutionEditor(FormPanel):
     """Edit a resolution and emit a ``SaveResolution`` for the caller to run."""
 
     def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:

@@ -61,8 +61,7 @@ class BulkCommandDialog(ModalDialog):
             execute: Runs a command.
         """
         self.form, self._preview, self._execute = form, preview, execute
-        self.cancel = self.add_button(_("Cancel"), on=self.reject)
-        self.submit_button = self.add_button(verb, "primary", icon="check", on=self.submit)
+        self.submit_button = self.add_form_buttons(verb, on=self.submit)
         self.submit_button.setEnabled(False)
         self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.refresh_preview)
         form.changed.connect(lambda _key: self._preview_timer.start())

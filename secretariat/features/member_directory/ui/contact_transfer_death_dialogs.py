@@ -29,7 +29,6 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
-    KeyCap,
     LayoutItem,
     ThemedIcon,
     clear_layout,
@@ -287,7 +286,6 @@ def _start_dialog(
     """
     for index, part in enumerate((ThemedIcon("undo"), label(_("Can be undone"), "small"))):
         dialog.footer.insertWidget(index, part)
-    dialog.footer.addWidget(KeyCap("Ctrl+Return"))
     live = LiveQuery(dialog, page.context)
 
     def reload_handover(key: str) -> None:

@@ -42,7 +42,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _NOTES_KEY = "notes"
@@ -91,7 +91,7 @@ class NoteTaskPreview:
 _DUPLICATE_DEBOUNCE_MS = 350
 
 
-class MemberEditor(RecordEditor):
+class MemberEditor(FormPanel):
     """Edit a new or existing member and emit an ``AddMember`` or ``EditMember`` command on save.
 
     ``duplicate_requested`` emits the id of a similar record to open, ``merge_requested`` the id of a similar record to

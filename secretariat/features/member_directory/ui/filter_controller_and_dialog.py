@@ -268,7 +268,7 @@ def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRo
         size=QSize(800, 480),
         draft_name=f"list:{saved.id if saved else 'new'}",
     )
-    dialog.footer.insertWidget(2, button(_("Show without saving"), on=show))
+    dialog.add_button(_("Show without saving"), on=show)
     restrict(Permission.COMMON, dialog.record)
     if saved is not None:
         dialog.footer.insertWidget(

@@ -143,7 +143,7 @@ class MemberImportWizard(ModalDialog):
         self.undecided_label = label("", "small", tone="warn", wrap=True)
         self.footer.addWidget(self.undecided_label)
         self.back = self.add_button(_("Back"), icon="left")
-        self.cancel_button = self.add_button(_("Cancel"))
+        self.cancel_button = self.add_button(_("Close"))
         self.next: QPushButton = self.add_button(_("Continue"), "primary", icon="right", is_default=True)
         self._cap = KeyCap("Ctrl+Return")
         self.footer.addWidget(self._cap)

@@ -34,7 +34,6 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
@@ -57,10 +56,9 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.form_frame import FormErrorSummary
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, wrap_in_card
-from secretariat.ui.widgets.record_editor import FormErrorSummary
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -312,8 +310,7 @@ class MergeDialog(ModalDialog):
             _("They are different people") if self.comparison.is_person else _("They are different organisations")
         )
         self.distinct_button = self.add_button(button_text, on=self._mark_distinct)
-        self.merge_button = self.add_button(_("Merge"), "primary", icon="check", on=self.submit)
-        self.footer.addWidget(KeyCap("Ctrl+Return"))
+        self.merge_button = self.add_form_buttons(_("Merge"), on=self.submit)
 
     def _load_comparison(self, kept_id: int) -> None:
         ids = self.comparison.kept.id, self.comparison.absorbed.id
@@ -375,13 +372,6 @@ class MergeDialog(ModalDialog):
             self.problems.show_invalid_fields({})
         if had_focus:
             self.field_chooser.setFocus()
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Merge on Ctrl+Enter if the merge button is enabled."""
-        if not is_submit_key(event):
-            super().keyPressEvent(event)
-        elif self.merge_button.isEnabled():
-            call_unless_busy(self.merge_button, self.submit)
 
     @needs(Permission.SECRETARIAT)
     def submit(self) -> None:
@@ -543,8 +533,7 @@ class MergeTargetPicker(ModalDialog):
         self.body.addWidget(self.search)
         self.body.addWidget(wrap_in_card(self.view), 1)
         self.body.addWidget(self.problems)
-        self.add_button(_("Close"), on=self.reject)
-        self.add_button(_("Compare"), "primary", icon="right", on=self.compare)
+        self.add_form_buttons(_("Compare"), icon="right", on=self.compare)
         self.view.activated_row.connect(lambda _row: self.compare())
         self.model.shown_changed.connect(self._select_first_row)
         others = (row for row in page.model.rows if row.id != member.id)
@@ -601,8 +590,8 @@ class UnmergeDialog(ModalDialog):
         self.problems = FormErrorSummary()
         self.body.addWidget(ScrollColumn(lines), 1)
         self.body.addWidget(self.problems)
-        self.add_button(_("Close"), on=self.reject).setFocus()
-        self.unmerge_button = self.add_button(_("Separate"), "primary", icon="split", on=self.submit)
+        self.unmerge_button = self.add_form_buttons(_("Separate"), icon="split", on=self.submit)
+        self.form_footer.close_button.setFocus()
         self.unmerge_button.setEnabled(not preview.obstacle)
         if preview.obstacle:
             self.problems.show_message(preview.obstacle)
@@ -612,13 +601,6 @@ class UnmergeDialog(ModalDialog):
         """Undo the merge of the two records."""
         context, service, merge_id = self._page.context, self._page.app.merge, self._merge.id
         act(context, lambda _progress: service.unmerge(merge_id), on_done=self._on_done, on_refused=self._on_error)
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Undo the merge on Ctrl+Enter."""
-        if is_submit_key(event):
-            self.unmerge_button.click()
-        else:
-            super().keyPressEvent(event)
 
     def _on_done(self, _result: object) -> None:
         self.accept()

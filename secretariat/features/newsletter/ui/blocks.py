@@ -42,12 +42,13 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
+from secretariat.ui.widgets.draft_autosave_badge import FormDraft
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.form_footer import FormFooter
+from secretariat.ui.widgets.form_frame import format_edit_conflict_message
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.inspector_items import ListEntry, ListEntryButton
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.record_editor import format_edit_conflict_message
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
@@ -475,19 +476,15 @@ class TenderForm(QWidget):
         )
         form.set_values(_build_form_values(tender))
         form.submitted.connect(self.save)
-        self._draft = DraftAutosavePill(context.drafts, f"tender:{tender.id or 'new'}", form)
-        self.save_button = button(_("Keep"), "primary", on=self.save, compact=True)
         self.remove_button = button(_("Remove"), "quiet", on=self._remove, compact=True)
         set_shown(self.remove_button, bool(tender.id))
-        buttons = row(
-            self.save_button,
-            button(_("Cancel"), "quiet", on=self.discard_and_close, compact=True),
-            self.remove_button,
-            None,
-            self._draft,
-            spacing=4,
-        )
-        self.setLayout(column(form, buttons, margins=(0, 4, 0, 4)))
+        footer = FormFooter()
+        footer.buttons.insertWidget(0, self.remove_button)
+        self.save_button = footer.add_form_buttons(_("Keep"), on=self.save, on_close=self.closed.emit)
+        self._draft = FormDraft(context.drafts, form)
+        footer.follow_draft(self._draft, self.closed.emit)
+        self._draft.begin(f"tender:{tender.id or 'new'}")
+        self.setLayout(column(form, footer, margins=(0, 4, 0, 4)))
 
     def start_editing(self, link: str = "") -> None:
         """Focus the form and, given a link, fetch its page in the background to prefill the fields."""

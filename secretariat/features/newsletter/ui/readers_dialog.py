@@ -45,8 +45,7 @@ class NewsletterReadersDialog(ModalDialog):
         self.search.connect_table(self.table)
         self.body.addWidget(self.search)
         self.body.addWidget(wrap_in_card(self.table), 1)
-        self.add_button(_("Close"), on=self.reject)
-        self.add_button(button_label, "primary", on=lambda: self._choose_reader(self.table.current_row()))
+        self.add_form_buttons(button_label, icon="", on=lambda: self._choose_reader(self.table.current_row()))
         self.table.activated_row.connect(self._choose_reader)
         self._live = LiveQuery(
             self,

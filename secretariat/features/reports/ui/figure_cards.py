@@ -68,11 +68,8 @@ class ReportSentenceField(QWidget):
         self.propose_button = button(
             _("Restore the suggested text"), "link", icon="refresh", compact=True, on=self.proposal_requested.emit
         )
-        cancel, save = (
-            button(_("Cancel"), "quiet", compact=True),
-            button(_("Save"), compact=True, on=self.save_requested.emit),
-        )
-        cancel.clicked.connect(self.cancelled)
+        cancel = button(_("Close"), compact=True, on=self.cancelled.emit)
+        save = button(_("Save"), compact=True, on=self.save_requested.emit)
         self.setLayout(column(self.text, self.foot, row(self.propose_button, None, cancel, save), spacing=6))
         self.show_error("")
         for widget in (self.text, self.propose_button, cancel, save):

@@ -51,10 +51,10 @@ from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, row, with_accessible_name
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
-from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -147,7 +147,7 @@ class HoursSuggestionStrip(ResultStrip):
         act(self._context, lambda _progress: service.record_hours(year, keys, length), owner=self)
 
 
-class RateEditor(RecordEditor):
+class RateEditor(FormPanel):
     """List the hourly rates and produce a ``SetHourRate`` command."""
 
     def __init__(self, context: UiContext) -> None:
@@ -389,7 +389,7 @@ class HoursPage(QWidget):
         )
 
 
-class HoursEditor(RecordEditor):
+class HoursEditor(FormPanel):
     """Edit a volunteer hours entry and produce a ``SaveHours`` command."""
 
     def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:

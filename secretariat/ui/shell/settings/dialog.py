@@ -21,6 +21,7 @@ from secretariat.ui.shell.settings.backups import BackupsSection
 from secretariat.ui.shell.settings.undo_history import HistorySection
 from secretariat.ui.shell.settings.user_name_language_and_theme import WorkstationSection
 from secretariat.ui.widgets.basic_controls import column, divider_line, label, row, set_layout_spacing
+from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 _SIZE = QSize(1200, 690)
@@ -106,6 +107,8 @@ class SettingsDialog(ModalDialog):
         self.help_page = spec.help_page or SettingsDialog.help_page
         self._buttons[key].setChecked(True)
         self.stack.setCurrentWidget(section)
+        for footer_part in (self._rule, self.form_footer):
+            footer_part.setHidden(section.has_form_buttons)
         section.load()
 
     def section(self, key: str) -> SettingsSection:
@@ -124,6 +127,8 @@ class SettingsDialog(ModalDialog):
         section = self.stack.currentWidget()
         if event.key() == Qt.Key.Key_Escape and isinstance(section, SettingsSection) and section.on_escape():
             return
+        if is_submit_key(event) and isinstance(section, SettingsSection) and section.has_form_buttons:
+            section.form_footer.press_main_button()
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             return
         super().keyPressEvent(event)

@@ -163,7 +163,7 @@ def test_a_claim_is_paid_from_its_list_and_an_expense_of_its_amount_offers_it(bo
     book.click(book.page.expense_button)
     book.fill(amount="36")
     assert book.form.fields["receivable_id"].isVisible()
-    book.page.transactions.pane.form().discard()
+    book.page.transactions.pane.form().discard_and_close()
     show_book(book.window, ReceivablesRoute())
     book.select("Essence")
     book.hands.press("Return", "Ctrl+Return")
@@ -211,7 +211,7 @@ def test_an_expense_of_an_event_takes_the_usual_five_fields_and_names_its_event(
     settle(book.window)
     show_book(book.window, NewTransactionRoute(chosen, "Concert"))
     assert "Concert" in labels(book.form)
-    assert not book.page.transactions.pane.form().submit_button.visibleRegion().isEmpty()
+    assert not book.page.transactions.pane.form().record.visibleRegion().isEmpty()
     for text in ("12/03", "58", "Buffet", "Loy", "B"):
         book.hands.type(text)
         book.hands.press("Return")

@@ -113,7 +113,7 @@ def test_a_part_of_a_credit_is_refunded_once_from_the_panel_of_its_payment(
     view.list.table.select_id(paid)
     hands.click(view.inspector.refund)
     hands.type("280")
-    hands.double_click(view._split.form().submit_button)
+    hands.double_click(view._split.form().record)
     hands.wait(200)
     assert (app.dues.payments(ids=[paid])[0].credit, "280,00" in view.inspector.lines.text()) == (credit - 280, True)
     hands.click(view.inspector.withdraw)

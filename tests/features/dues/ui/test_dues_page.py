@@ -36,9 +36,9 @@ from secretariat.features.ledger.rules import AccountKind, PaymentMethod
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.members.commands import EditMember
 from secretariat.ui.context import make_context
-from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.list_export import build_exportable_list
 from secretariat.ui.theme import Theme
+from secretariat.ui.widgets.form_panel import FormPanel
 from tests.helpers.services.dues_sample import add_member, build_dues_call, prepare, prepare_with_dues, save_scale
 from tests.helpers.services.invoices import settle
 from tests.helpers.services.other_debts import add_sale
@@ -116,7 +116,7 @@ def test_what_was_typed_for_a_member_is_found_again(screen: Screen) -> None:
     for name, amount in (("Nacelle", 1200), ("Caillou & Fils", 123), ("Caillou & Fils", 300)):
         form = screen.open_payment(name)
         assert form.amount.value() == amount
-        form.window().cancel.click()
+        form.window().form_footer.discard_button.click()
 
 
 def paid(app: Application, members: dict[str, int], name: str, amount: int, day: int = 28) -> None:
@@ -225,7 +225,7 @@ def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen
     assert menu.actions()[1].text() == "Enregistrer un paiement"
     next(action for action in menu.actions() if action.text().startswith("Promesse")).trigger()
     form = view._split.side.currentWidget()
-    assert isinstance(form, SideForm)
+    assert isinstance(form, FormPanel)
     form.form.set_values({"promised_on": date(2027, 5, 30), "is_disputed": False})
     form.submit()
     screen.settle()
@@ -234,7 +234,7 @@ def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen
 
     screen.page.edit_record()
     form = view._split.side.currentWidget()
-    assert isinstance(form, SideForm)
+    assert isinstance(form, FormPanel)
     assert screen.page.focusWidget() is form.form.fields["amount"].control, "what the form is for"
     form.submit()
     assert form.form.fields["reason"].state == "error"
@@ -254,7 +254,7 @@ def test_a_payment_is_cancelled_with_its_reason(screen: Screen, app: Application
     assert view.inspector.title.text() == "PAI-2027-0001"
     view.cancel_current()
     form = view._split.side.currentWidget()
-    assert isinstance(form, SideForm)
+    assert isinstance(form, FormPanel)
     form.form.set_values({"reason": "Chèque sans provision"})
     form.submit()
     screen.settle()
@@ -608,7 +608,7 @@ def test_a_form_that_is_asked_for_right_after_its_row_stays(screen: Screen) -> N
     view.list.table.step(1)
     view.edit_record()
     screen.settle()
-    assert isinstance(view._split.form(), SideForm)
+    assert isinstance(view._split.form(), FormPanel)
     view.on_escape()
     assert not view._split.is_panel_shown
 

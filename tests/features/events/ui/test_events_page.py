@@ -274,7 +274,7 @@ def test_what_was_typed_is_offered_again(screen: Screen, qtbot: QtBot) -> None:
     page.editor.close_keeping()
     page.new_record()
     assert title.text() == "Gala"
-    assert page.editor.draft_pill.isVisible()
+    assert page.editor.form_footer.discard_button.isVisible()
     page.editor.discard_and_close()
     page.new_record()
     assert title.text() == ""

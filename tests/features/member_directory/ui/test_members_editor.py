@@ -114,7 +114,7 @@ def test_what_was_typed_is_kept_as_a_draft(editing: MembersPage, qtbot: Any) -> 
     editor = editing.editing.editor
     assert editor is not None
     assert editor.form.value("name") == "Brouillon et Fils"
-    assert not editor.draft_pill.isHidden()
+    assert editor.form_footer.discard_button.isVisibleTo(editor)
     editor.discard_and_close()
     editing.new_record()
     settle(editing, qtbot)
@@ -321,7 +321,7 @@ def test_what_was_typed_of_a_contact_outlives_escape_until_it_is_recorded_or_for
     ]
     dialog = opened()
     assert dialog.form.values()["last_name"] == "Nasri"
-    (forget,) = [button for button in dialog.findChildren(QPushButton) if button.text() == "Effacer"]
+    (forget,) = [button for button in dialog.findChildren(QPushButton) if button.text() == "Effacer la saisie"]
     hands.click(forget)
     assert opened().form.values()["last_name"] == ""
     hands.press("Escape")

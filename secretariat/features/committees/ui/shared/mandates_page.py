@@ -41,9 +41,9 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
-from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -186,7 +186,7 @@ class MandatesPage(MeetingSubview):
         above = row((self.parts, Qt.AlignmentFlag.AlignLeft), None if beside is None else (beside, 1), spacing=16)
         fill_layout(self.body, above, (row((self._parts, 1), self._side_card, spacing=16), 1))
 
-    def _add_editor(self, editor: RecordEditor, save: Callable[[Any], object]) -> None:
+    def _add_editor(self, editor: FormPanel, save: Callable[[Any], object]) -> None:
         self._side.addWidget(editor)
         editor.closed.connect(self._close_side)
         editor.recorded.connect(partial(editor.execute_command, self.context, call=save))
@@ -266,7 +266,7 @@ class MandatesPage(MeetingSubview):
         self._stack.setCurrentIndex(0 if rows else 1)
         self.edit_committee_button.setVisible(chosen is not None)
 
-    def _show_editor(self, editor: RecordEditor) -> None:
+    def _show_editor(self, editor: FormPanel) -> None:
         self._side.setCurrentWidget(editor)
         self._parts.setVisible(self.width() >= _WIDE)  # First, or both together would widen a narrow window.
         self._side_card.show()

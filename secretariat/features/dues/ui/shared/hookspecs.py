@@ -12,7 +12,7 @@ if TYPE_CHECKING:
 
     from secretariat.features.dues.rows import DueRow
     from secretariat.ui.context import UiContext
-    from secretariat.ui.kit.side_panel_form import SideForm
+    from secretariat.ui.widgets.form_panel import FormPanel
 
 DueMenuAction = tuple[str, Callable[[], object]]
 DueActionsBuilder = Callable[[Sequence["DueRow"]], list[DueMenuAction]]
@@ -23,7 +23,7 @@ class DuesView(NamedTuple):
 
     widget: QWidget
     context: UiContext
-    show_form: Callable[[SideForm], object]
+    show_form: Callable[[FormPanel], object]
 
 
 DUE_MENUS: Hook[Callable[[DuesView], DueActionsBuilder]] = Hook()

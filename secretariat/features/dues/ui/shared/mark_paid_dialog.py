@@ -121,10 +121,7 @@ class MarkPaidDialog(ModalDialog):
         fill_layout(self.body, self.summary, self._boxes, self.form, self.strip, None)
         self.full_form_link = button(_("Part payment, cheque number…"), "link", on=self._open_payment_form)
         self.footer.insertWidget(0, self.full_form_link)
-        self.add_button(_("Cancel"), on=self.reject)
-        self.save_button = self.add_button(
-            pgettext("payment", "Record"), "primary", icon="check", on=self.submit, is_default=True
-        )
+        self.save_button = self.add_form_buttons(pgettext("payment", "Record"), on=self.submit, is_default=True)
         self._show_plan(proposal.plan)
         self.save_button.setFocus()
 

@@ -165,8 +165,8 @@ class PaymentDialog(ModalDialog):
         self._content.add(row((means, ALIGN_TOP), (day, ALIGN_TOP), None, spacing=12), self.form, None)
         self._scroller = ScrollColumn(self._content)
         self.body.addWidget(self._scroller, 1)
-        self.cancel = self.add_button(_("Cancel"), on=self._discard)
-        self.record = self.add_button(pgettext("payment", "Record"), "primary", icon="check", on=self.form.submit)
+        self.record = self.add_form_buttons(pgettext("payment", "Record"), on=self.form.submit)
+        self.form_footer.offer_discard(self._discard)
         self._content.installEventFilter(self)
         self.form.submitted.connect(self._on_submitted)
         self.form.changed.connect(self._on_changed)
@@ -251,6 +251,7 @@ class PaymentDialog(ModalDialog):
         self._initial_input = read_draft(self.form)
         if saved := self._context.drafts.get(name):
             restore_draft(self.form, saved)
+            self.form_footer.set_has_draft(True)
             self._owed = None  # the draft may name another payer
             self.set_subtitle(_("You began this payment earlier. It is not recorded yet."))
         self._name_draft(name)
@@ -277,6 +278,7 @@ class PaymentDialog(ModalDialog):
             self._context.drafts.save(self._draft_name, typed)
         else:
             self._context.drafts.discard(self._draft_name)
+        self.form_footer.set_has_draft(typed != self._initial_input)
 
     def _forget_input(self) -> None:
         self._context.drafts.discard(self._draft_name)

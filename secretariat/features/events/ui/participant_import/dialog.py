@@ -10,7 +10,7 @@ from itertools import islice
 from pathlib import Path
 from typing import Any
 
-from PySide6.QtCore import QEvent, QObject, QSize, Qt
+from PySide6.QtCore import QEvent, QObject, QSize
 from PySide6.QtGui import QGuiApplication, QKeySequence, QResizeEvent, QShortcut, QTextCursor
 from PySide6.QtWidgets import QCheckBox, QProgressBar, QWidget
 
@@ -53,7 +53,6 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import (
-    KeyCap,
     add_page,
     button,
     column,
@@ -151,9 +150,7 @@ class ParticipantImportFrame(ModalDialog):
         self.footer_hint = ElidedLabel("", "small")
         self.footer.takeAt(0)
         fill_layout(self.footer, self.confirm, (self.footer_hint, 1))
-        self.add_button(_("Cancel"), on=self.reject)
-        self.record = self.add_button("", "primary", icon="check")
-        self.footer.addWidget(KeyCap("Ctrl+Return"), 0, Qt.AlignmentFlag.AlignVCenter)
+        self.record = self.add_form_buttons("")
 
     def show_problem(self, text: str, tone: str = "bad") -> None:
         """Show an error or warning above the list; an empty text hides it."""

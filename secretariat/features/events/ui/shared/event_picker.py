@@ -75,8 +75,7 @@ class WhichEventDialog(ModalDialog):
         self.list.select_id(events[0].id)
         self.list.activated_row.connect(lambda _row: self._start_import())
         self.body.addWidget(wrap_in_card(self.list), 1)
-        self.add_button(_("Cancel"), on=self.reject)
-        self.add_button(_("Continue"), "primary", icon="right", on=self._start_import)
+        self.add_form_buttons(_("Continue"), icon="right", on=self._start_import)
         self.list.setFocus()
 
     def _start_import(self) -> None:

@@ -118,8 +118,7 @@ class NewPaymentMeansDialog(ModalDialog):
         self.form.add("name", _("Name"), self.name, help=_("For example: Pass’Sport, holiday vouchers."))
         self.form.submitted.connect(self.submit)
         fill_layout(self.body, self.form, None)
-        self.add_button(_("Cancel"), on=self.reject)
-        self.add_button(_("Add"), "primary", icon="check", on=self.submit)
+        self.add_form_buttons(_("Add"), on=self.submit)
         self.name.setFocus()
 
     def submit(self) -> None:

@@ -129,7 +129,7 @@ class ComposerTextEditor(QFrame):
         )
         self.conflict_strip = TemplateConflictStrip(self.latest_requested.emit)
         self.original = button(_("Restore the original text"), "quiet", icon="undo", on=self.default_requested.emit)
-        self.cancel = button(_("Cancel"), on=self.cancelled.emit)
+        self.cancel = button(_("Discard the draft"), on=self.cancelled.emit)
         self.accept_button = button(_("Apply the text"), "primary", icon="check", on=self.accept)
         self.save_template_box = QCheckBox(_("Update the template too"))
         self.insert = button(_("Insert"), icon="plus", on=lambda: self.fields_panel.setVisible(self.insert.isChecked()))
@@ -212,7 +212,7 @@ class ComposerTextEditor(QFrame):
             part.setEnabled(not is_read_only)
         for widget in (self.original, self.accept_button):
             widget.setVisible(not is_read_only)
-        self.cancel.setText(_("Close") if is_read_only else _("Cancel"))
+        self.cancel.setText(_("Close") if is_read_only else _("Discard the draft"))
 
     def configure_save_option(self, *, as_new_template: bool, is_optional: bool) -> None:
         """Set up the checkbox that saves the text as a template: unticked if optional, else ticked and hidden."""

@@ -34,15 +34,15 @@ from secretariat.features.meetings.voting.rules.enums import METHOD_LABELS, Vote
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import add_page, column, label, wrap_layout
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _PARTS = {AssemblyPart.ORDINARY: N_("Ordinary part"), AssemblyPart.EXTRAORDINARY: N_("Extraordinary part")}
 
 
-class NewResolutionEditor(RecordEditor):
+class NewResolutionEditor(FormPanel):
     """Build the command for a new resolution, with or without an agenda item. The caller runs it."""
 
     def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
@@ -213,7 +213,7 @@ class CurrentItemPane(QStackedWidget):
     @property
     def is_editing(self) -> bool:
         """Return whether a resolution is being edited."""
-        return isinstance(self.currentWidget(), RecordEditor)
+        return isinstance(self.currentWidget(), FormPanel)
 
     def show_view(self, view: QWidget) -> None:
         """Switch the centre pane to the given view."""
@@ -259,7 +259,7 @@ class CurrentItemPane(QStackedWidget):
 
     def close_prompt(self) -> bool:
         """Close the open editor, popup or prompt; return False if none is open."""
-        if isinstance(editor := self.currentWidget(), RecordEditor):
+        if isinstance(editor := self.currentWidget(), FormPanel):
             editor.close_keeping()
             return True
         prompts: list[VotingMethodPopup | RecusalPanel | SecretBallotRequestPanel] = [*self.popups, *self.prompts]

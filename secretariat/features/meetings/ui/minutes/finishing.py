@@ -68,8 +68,7 @@ class _StepDialog(ModalDialog):
         self.error_strip = ResultStrip("bad", "")
         self.form = FormWidget()
         fill_layout(self.body, self.form, self.error_strip, None)
-        self.cancel = self.add_button(_("Cancel"), on=self.reject)
-        self.submit_button = self.add_button(verb, "primary", icon="check", on=self.submit, is_default=True)
+        self.submit_button = self.add_form_buttons(verb, on=self.submit, is_default=True)
         self.form.submitted.connect(self.submit)
 
     def showEvent(self, event: QShowEvent) -> None:
@@ -223,7 +222,6 @@ class FinishDialog(_StepDialog):
         self.body.insertWidget(1, ScrollColumn(content), 100)
         kind = "primary" if self._is_blocked else "secondary"
         self.complete = self.add_button(_("Complete them"), kind, on=self._complete, is_default=self._is_blocked)
-        self.footer.addWidget(self.submit_button)
         if self._is_blocked:
             self.form.hide()
             self.submit_button.hide()

@@ -16,10 +16,10 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import button, column
+from secretariat.ui.widgets.form_frame import format_edit_conflict_message
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
-from secretariat.ui.widgets.record_editor import format_edit_conflict_message
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
@@ -47,8 +47,7 @@ class FactDialog(ModalDialog):
         fields.add(self.form, None)
         self.body.addLayout(column((ScrollColumn(fields), 1), self.error_strip))
         self.body.setContentsMargins(26, 4, 26, 8)
-        self.add_button(_("Cancel"), on=self.reject)
-        self.submit_button = self.add_button(_("Save"), "primary", icon="check", on=self.submit, is_default=True)
+        self.submit_button = self.add_form_buttons(_("Save"), on=self.submit, is_default=True)
         self.form.submitted.connect(self.submit)
 
     def add_secondary_action(self, text: str, call: Callable[[], object], icon: str = "trash") -> None:
@@ -67,6 +66,8 @@ class FactDialog(ModalDialog):
     def add_follow_up(self, text: str, follow_up: Callable[[], object]) -> None:
         """Add the main button, which saves the form and then calls ``follow_up``."""
         self.follow_up_button = self.add_button(text, "primary", on=lambda: self._submit(follow_up))
+        self.footer.removeWidget(self.submit_button)
+        self.form_footer.add_secondary(self.submit_button)
         set_prop(self.submit_button, kind="secondary")
         self.submit_button.setIcon(QIcon())
 

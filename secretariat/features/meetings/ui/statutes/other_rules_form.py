@@ -34,12 +34,11 @@ from secretariat.ui.widgets.basic_controls import (
     button,
     clear_layout,
     column,
-    divider_line,
     fill_layout,
     icon_button,
     row,
 )
-from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
+from secretariat.ui.widgets.draft_autosave_badge import FormDraft
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -65,11 +64,9 @@ class StatutesSection(SettingsSection):
         self.kind.currentIndexChanged.connect(self._show_form)
         self.form: FormWidget | None = None
         self._form_layout = column()
-        self._pill_layout = row()
         questions = button(_("Your statutes…"), icon="vote", on=self._open_questionnaire)
         self.body.add(row(questions, None, self.kind), self._form_layout, None)
-        self.record = button(_("Save"), "primary", on=self.save)
-        fill_layout(self.outer, divider_line(), row(self._pill_layout, None, self.record, margins=(24, 10, 24, 12)))
+        self.record = self.add_form_buttons(self.save)
 
     def _open_questionnaire(self) -> None:
         self.window().close()
@@ -116,8 +113,9 @@ class StatutesSection(SettingsSection):
         self.form = form
         clear_layout(self._form_layout)
         fill_layout(self._form_layout, form)
-        clear_layout(self._pill_layout)
-        fill_layout(self._pill_layout, DraftAutosavePill(self.context.drafts, self._get_draft_name(), form))
+        draft = FormDraft(self.context.drafts, form)
+        self.form_footer.follow_draft(draft, self.close_dialog)
+        draft.begin(self._get_draft_name())
 
     def _add_rule(self, form: FormWidget, parameter: StatuteParameterSpec, default: Any) -> dict[str, Any]:
         """Add the fields of a rule, and return their recorded values by key."""

@@ -228,7 +228,7 @@ class RuleChangeFooter(QWidget):
         self._date_row = wrap_layout(row(label(_("From")), self.day))
         self.correct = button("", "link", icon="edit", compact=True, on=self._toggle_correction)
         self.save = button("", "primary", icon="check", on=on_save)
-        cancel = button(_("Cancel"), "quiet", on=on_cancel)
+        cancel = button(_("Close"), on=on_cancel)
         self.setLayout(
             column(row(self._date_row, (self.hint_label, 1)), row(self.correct, None, cancel, self.save), spacing=10)
         )

@@ -142,10 +142,8 @@ class LabelSheetDialog(ModalDialog):
         both = QHBoxLayout()
         fill_layout(both, scroller, (self.preview, 1))
         self.body.addLayout(both, 1)
-        self.add_button(_("Close"), on=self.reject)
-        self.save = self.add_button(_("Save as PDF…"), "primary", icon="download", is_default=True)
         self.print_button = self.add_button(_("Print…"), icon="printer")
-        self.footer.insertWidget(self.footer.indexOf(self.save), self.print_button)
+        self.save = self.add_form_buttons(_("Save as PDF…"), icon="download", is_default=True)
         for action_button, call in ((self.save, self.save_pdf), (self.print_button, self.print_sheets)):
             action_button.setEnabled(False)
             action_button.clicked.connect(call)
