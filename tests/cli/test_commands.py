@@ -117,7 +117,7 @@ def test_the_caledonian_profile_counts_in_francs(run: Run, tmp_path: Path) -> No
     assert (report["members"], report["integrity"]) == (108, "ok")
     listed = run("--db", file, "dues", "list").out
     assert "FCFP" in listed
-    assert "Réglée" in listed  # the words of the window
+    assert "Payée" in listed  # the words of the window
     refused = run("--db", file, "dues", "pay", "0001", "480,50")
     assert refused.code == 1
     assert refused.err.strip()
@@ -181,7 +181,7 @@ def test_the_roll_tells_why_a_member_does_not_vote(run: Run, demo: Path) -> None
 
 def test_an_undone_action_is_said_in_words(run: Run, demo: Path) -> None:
     refused = run("--db", demo, "undo")
-    assert (refused.code, refused.err.strip()) == (1, "Il n’y a rien à annuler.")
+    assert (refused.code, refused.err.strip()) == (1, "Il n’y a rien à défaire.")
 
 
 def test_the_history_tells_an_action_from_its_undoing(run: Run, demo: Path) -> None:
@@ -189,10 +189,10 @@ def test_the_history_tells_an_action_from_its_undoing(run: Run, demo: Path) -> N
         row for row in json.loads(run("--db", demo, "members", "list", "--json").out) if row["standing"] == "late"
     )
     assert run("--db", demo, "dues", "pay", late["number"], "10").code == 0
-    assert run("--db", demo, "undo").out.startswith("Action annulée : Paiement de 10,00")
+    assert run("--db", demo, "undo").out.startswith("Action défaite : Paiement de 10,00")
     assert run("--db", demo, "redo").out.startswith("Action rétablie : Paiement de 10,00")
     lines = run("--db", demo, "history", "--limit", "3").out
-    assert [word in lines for word in ("Action annulée : Paiement", "Action rétablie : Paiement")] == [True, True]
+    assert [word in lines for word in ("Action défaite : Paiement", "Action rétablie : Paiement")] == [True, True]
     kinds = [row["kind"] for row in json.loads(run("--db", demo, "history", "--limit", "3", "--json").out)]
     assert kinds == ["redo", "undo", "do"]
 
@@ -301,8 +301,8 @@ def test_a_payment_that_exceeds_the_dues_names_the_option_that_keeps_the_rest(ru
     refused = run("--db", demo, "dues", "pay", late["number"], amount)
     assert (refused.code, len(refused.err.splitlines())) == (1, 1)
     assert refused.err.endswith(
-        "conservez le trop-perçu en avoir. "
-        "Ajoutez à la commande l’option --credit pour un avoir, ou --gift pour un don.\n"
+        "conservez le trop-perçu comme avance. "
+        "Ajoutez à la commande l’option --credit pour une avance, ou --gift pour un don.\n"
     )
     assert run("--db", demo, "dues", "pay", late["number"], amount, "--credit").code == 0
 

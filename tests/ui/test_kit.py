@@ -222,7 +222,7 @@ def test_a_notice_leaves_by_itself_and_a_warning_stays(qtbot: QtBot, app_theme: 
     bar.resize(600, 44)
     taken_back: list[str] = []
     bar.show_message("Paiement enregistré", undo=True, on_action=lambda: taken_back.append("payment"))
-    assert bar.action.text() == "Annuler"
+    assert bar.action.text() == "Défaire"
     assert_no_cut_text(bar)
     qtbot.mouseClick(bar.action, Qt.MouseButton.LeftButton)
     assert taken_back == ["payment"]
@@ -250,12 +250,12 @@ def test_what_can_be_held_back_stays_in_sight_until_it_leaves(qtbot: QtBot, app_
     )
     bar.show_notice(outgoing_notice)
     bar.show_notice(Notice(text="« lettres.pdf » enregistré"))
-    assert bar.text.text() == "« lettres.pdf » enregistré · Départ dans 3 s"
+    assert bar.text.text() == "« lettres.pdf » enregistré\nDépart dans 3 s"
     bar.show_notice(Notice(text="Paiement enregistré", is_undoable=True))
     assert not bar.trigger_countdown_action(), "Ctrl+Z takes back what was done last"
     for _second in range(3):
         bar._countdown_timer.timeout.emit()
-    assert (bar.text.text(), bar.action.text()) == ("Paiement enregistré", "Annuler")
+    assert (bar.text.text(), bar.action.text()) == ("Paiement enregistré", "Défaire")
     bar.show_notice(outgoing_notice)
     bar.show_notice(Notice(text="« lettres.pdf » enregistré"))
     qtbot.mouseClick(bar.action, Qt.MouseButton.LeftButton)

@@ -48,7 +48,7 @@ def test_with_all_features_on_each_tab_has_its_sub_tabs_in_order(opened: MainWin
         "Accueil": [],
         "Adhérents": [],
         "Cotisations": ["À encaisser", "Cotisations", "Paiements", "Tarifs"],
-        "Comptes": ["Opérations", "Rapport financier", "Banque", "Factures", "Dons", "Subventions", "Comptable"],
+        "Comptes": ["Opérations", "Rapport financier", "Banque", "Factures", "Dons", "Subventions", "Fin d’exercice"],
         "Événements": ["Calendrier", "Liste"],
         "Réunions": ["Réunions", "Bureau et conseil", "Décisions", "Registre", "Rapport d’activité"],
         "Courrier": ["Envois", "Modèles", "Lettre d’information", "Presse"],

@@ -75,7 +75,7 @@ def test_what_two_ticked_members_bring_is_free_at_once(opened: MainWindow, hands
 
 
 def test_what_is_done_in_a_dialog_is_said_over_it(opened: MainWindow, hands: SimulatedUser) -> None:
-    """The sentence stood behind the settings, with its « Annuler »."""
+    """The sentence stood behind the settings, with its « Défaire »."""
     app, notice = opened.context.app, opened.overlay.notice
     assert app is not None
     dialog = opened.show_settings("categories")

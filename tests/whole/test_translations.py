@@ -67,6 +67,34 @@ def test_french_typography(rule: str, pattern: str) -> None:
     assert not wrong, rule + "\n" + "\n".join(wrong)
 
 
+@pytest.mark.parametrize(
+    ("english", "rejected"),
+    [
+        (r"^(?!(?-i:Undo)$|slip:|This cheque is on|.*(cancelled|reversed|being sent)).*\b(undo|redo)", r"annul"),
+        (r"^(?!Order status|Status of the order)", r"\bstatut\b"),  # HelloAsso names that column
+        (r"^(?!.*credit.note).*\bcredits?\b", r"\bavoirs?\b"),
+        (r"\bcleared\b", r"\bpoint(é|er)"),
+        ("", r"exempté|dispensé|^réglée?$"),
+        ("", r"enregistrer un paiement|^encaisser…?$|^affecté à"),
+        ("", r"échéancier|litige|prorata|second emplacement|tri annuel|^envois par$"),
+    ],
+)
+def test_french_avoids_the_words_that_the_glossary_rejects(english: str, rejected: str) -> None:
+    wrong = [
+        text
+        for entry in _entries()
+        if re.search(english, f"{entry.context}:{entry.id}" if entry.context else str(entry.id), re.IGNORECASE)
+        for text in _texts(entry)
+        if re.search(rejected, text, re.IGNORECASE)
+    ]
+    assert not wrong
+
+
+def test_only_the_self_test_uses_the_undo_message_that_reads_as_cancel() -> None:
+    users = {path.name for path in (ROOT / "secretariat").rglob("*.py") if '_("Undo")' in path.read_text("utf-8")}
+    assert users <= {"selftest.py"}
+
+
 def test_no_message_stands_inside_an_f_string_where_the_catalogue_would_not_find_it() -> None:
     hidden = [
         f"{path.name}:{call.lineno}"

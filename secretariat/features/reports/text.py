@@ -93,15 +93,13 @@ def format_size_bracket(lower_bound: int | None) -> str:
 
 
 def format_attendance_bracket(lower_bound: int) -> str:
-    """Name a bracket of attendance frequency: « jusqu'à 5 fois »."""
+    """Name a bracket of attendance frequency: « 1 à 5 fois »."""
     next_bound = dict(pairwise(ATTENDANCE_BRACKETS)).get(lower_bound)
-    return (
-        _("never")
-        if not lower_bound
-        else _("up to {most} times", most=next_bound - 1)
-        if next_bound
-        else _("more often")
-    )
+    if not lower_bound:
+        return _("never")
+    if next_bound is None:
+        return _("more than {count} times", count=lower_bound - 1)
+    return _("{least} to {most} times", least=lower_bound, most=next_bound - 1)
 
 
 def translate_for_report(report: AnnualReport, message: str, **values: object) -> str:
@@ -174,7 +172,7 @@ def format_figure_amount(value: int | None, whole: int | None, unit: FigureUnit,
         case FigureUnit.RATE:
             return locale_formatting.format_percent(Fraction(value, whole or 1))
         case FigureUnit.MONEY:
-            return locale_formatting.format_short_money(Decimal(value) / 100, currency)
+            return locale_formatting.format_money(Decimal(value) / 100, currency)
         case FigureUnit.MINUTES:
             return locale_formatting.format_duration(value)
         case FigureUnit.BALANCE:

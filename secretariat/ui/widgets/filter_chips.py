@@ -45,6 +45,10 @@ class Chip(QPushButton):
             self._count = count
             self._update_text()
 
+    def set_label(self, text: str) -> None:
+        self._label = text
+        self._update_text()
+
     def set_value(self, text: str) -> None:
         """Show the active value of a field chip, or the field's name again for an empty text."""
         self._value = text

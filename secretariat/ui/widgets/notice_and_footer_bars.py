@@ -10,7 +10,7 @@ from PySide6.QtCore import QEvent, QSize, Qt, QTimer, Signal
 from PySide6.QtGui import QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QPushButton, QSizePolicy, QStackedWidget, QWidget
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, pgettext
 from secretariat.ui import badge_and_gauge_painting
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.icons import set_icon
@@ -84,7 +84,7 @@ class NoticeBar(QFrame):
         self.hide()
 
     def show_notice(self, notice: Any) -> None:
-        """Replace the current notice, or show the new one beside a running countdown."""
+        """Replace the current notice, or show the new one above a running countdown."""
         if self._countdown_timer.isActive() and notice.text_at is None:
             self._newer, self._written = notice, notice.written or self._written
             self.folder.setVisible(self._written is not None)
@@ -114,7 +114,8 @@ class NoticeBar(QFrame):
 
     def compute_single_line_width(self) -> int:
         """Return the width needed for one line of text, rounded up so that a countdown does not resize the bar."""
-        width = self.minimumSizeHint().width() + self.text.fontMetrics().horizontalAdvance(self.text.text())
+        lines = self.text.text().split("\n")
+        width = self.minimumSizeHint().width() + max(self.text.fontMetrics().horizontalAdvance(line) for line in lines)
         return (width // _WIDTH_STEP + 2) * _WIDTH_STEP
 
     def trigger_countdown_action(self) -> bool:
@@ -136,7 +137,7 @@ class NoticeBar(QFrame):
 
     def _show_countdown(self) -> None:
         countdown = self._text_at(self._seconds)
-        self._set_text(f"{self._newer.text} · {countdown}" if self._newer is not None else countdown)
+        self._set_text(f"{self._newer.text}\n{countdown}" if self._newer is not None else countdown)
 
     def show_message(
         self,
@@ -155,7 +156,7 @@ class NoticeBar(QFrame):
         self._stays = kind == "warning"
         self._sign.set_picture("check" if kind == "done" else "alert", "on_inverse")
         self._set_text(text)
-        self.action.setText(action or _("Undo"))
+        self.action.setText(action or pgettext("action", "Undo"))
         self.action.setVisible(bool(action) or undo)
         self._cap.setVisible(undo and not action)
         self.show()

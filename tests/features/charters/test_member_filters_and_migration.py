@@ -107,7 +107,7 @@ def test_an_action_that_wrote_the_former_field_is_shown_but_not_undone(app: Appl
     migrate_again(app)
     (change,) = app.overview.detail(members[0]).history[0].details
     assert "Charte signée le" in change
-    with pytest.raises(UserError, match="ne peut pas être annulée"):
+    with pytest.raises(UserError, match="ne peut pas être défaite"):
         app.undo(entry_id)
 
 

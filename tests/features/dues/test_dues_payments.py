@@ -17,7 +17,7 @@ from secretariat.db.errors import UndoConflictError
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.dues import queries
-from secretariat.features.dues.commands import CancelPayment, RecordPayment
+from secretariat.features.dues.commands import CancelDue, CancelPayment, RecordPayment
 from secretariat.features.dues.rules import Charge, DuesStatus
 from secretariat.features.dues.service.payments import OverpaidError, PaymentCancelledError
 from secretariat.features.ledger.rules import PaymentMethod
@@ -40,6 +40,16 @@ def pay(app: Application, party_id: int, amount: str, paid_on: date = TODAY, **m
 
 def balances(app: Application) -> dict[str, tuple[Decimal, Decimal]]:
     return {row.reference: (row.paid, row.balance) for row in app.dues.campaign_detail(2027).rows}
+
+
+def test_cancelling_a_payment_or_a_due_names_the_member(app: Application) -> None:
+    pay(app, prepare_with_dues(app)["Brume"], "250.00")
+    [payment] = app.dues.payments()
+    app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Erreur"))
+    assert app.history()[0].label == f"Paiement de {payment.name} annulé"
+    due = next(row for row in app.dues.campaign_detail(2027).rows if row.name == payment.name)
+    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Erreur"))
+    assert app.history()[0].label == f"Cotisation de {payment.name} annulée"
 
 
 def test_several_payments_settle_a_due_and_keep_their_numbers(app: Application) -> None:
@@ -132,7 +142,7 @@ def test_more_than_is_owed_is_refused_or_kept_for_the_next_dues(app: Application
         pay(app, members["Caillou"], "350.00")
     assert str(refused.value) == (
         "Caillou & Fils ne doit que 300,00\u00a0€, soit 50,00\u00a0€ de moins. Diminuez le montant, "
-        "ou conservez le trop-perçu en avoir."
+        "ou conservez le trop-perçu comme avance."
     )
     pay(app, members["Caillou"], "350.00", keep_credit=True)
     assert app.dues.payment_draft(members["Caillou"]).credit == Decimal("50.00")

@@ -62,10 +62,10 @@ def test_the_day_of_the_payment_counts_and_the_day_before_does_not() -> None:
 def test_a_part_paid_in_time_is_partly_and_past_the_due_date_late() -> None:
     payments = [paid("300.00", date(2027, 2, 1))]
     on_time = status_and_reason([DUE], payments, date(2027, 2, 2))
-    assert on_time == (DuesStatus.PARTLY, "partiellement réglée\u00a0: reste 300,00\u00a0€")
+    assert on_time == (DuesStatus.PARTLY, "partiellement payée\u00a0: reste 300,00\u00a0€")
     assert status_and_reason([DUE], payments, date(2027, 3, 1)) == (
         DuesStatus.LATE,
-        "cotisation 2027 partiellement réglée\u00a0: reste 300,00\u00a0€",
+        "cotisation 2027 partiellement payée\u00a0: reste 300,00\u00a0€",
     )
 
 
@@ -104,5 +104,5 @@ def test_a_year_that_was_paid_but_is_over_is_not_up_to_date_for_a_later_one() ->
     payments = [paid("600.00", date(2026, 2, 1), OLDER)]
     assert status_and_reason([OLDER], payments, date(2028, 1, 2)) == (
         DuesStatus.NOT_CALLED,
-        "cotisation 2026 réglée, aucune demandée depuis",
+        "cotisation 2026 payée, aucune demandée depuis",
     )

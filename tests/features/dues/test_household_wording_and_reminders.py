@@ -78,7 +78,9 @@ def test_home_names_the_credit_that_the_season_counts(
     app.dues.record_payment(
         RecordPayment(party_id=anne, amount=Decimal(50), paid_on=app.today, method=PaymentMethod.CASH, keep_credit=True)
     )
-    assert flat(_load_dues_figure(app, clock.instant).sentence) == flat("40,00 € reçus sur 40,00 € (+ 10,00 € d’avoir)")
+    assert flat(_load_dues_figure(app, clock.instant).sentence) == flat(
+        "40,00 € reçus sur 40,00 € (+ 10,00 € d’avance)"
+    )
 
 
 def test_the_list_says_that_an_amount_is_the_households(

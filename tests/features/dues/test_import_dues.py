@@ -261,7 +261,7 @@ def test_more_than_what_is_owed_is_said_and_kept_as_a_credit(app: Application, t
     report = imported(app, listed(tmp_path, "Montant réglé", "650", "300", "1200"))
     assert paid(app)["Atelier Brume"] == 600
     assert sorted(payment.amount for payment in app.dues.payments()) == [300, 650, 1200]
-    assert "avoir" in report.lines[0].warnings[0]
+    assert "avance" in report.lines[0].warnings[0]
 
 
 def test_a_payment_that_somebody_recorded_or_cancelled_by_hand_stays_as_it_is(app: Application, tmp_path: Path) -> None:

@@ -321,7 +321,7 @@ def test_the_history_says_in_french_what_changed(app: Application, cluster: dict
     history = app.overview.detail(party).history
     assert [line.label.replace("\u00a0", " ") for line in history] == [
         "Contact Roy ajouté à Œuvre d’Été",
-        "Œuvre d’Été : statut « Suspendu »",
+        "Œuvre d’Été : état « Suspendu »",
         "Adhérent Œuvre d’Été modifié",
         "4 adhérents ajoutés",
     ]

@@ -86,7 +86,7 @@ def test_choir_list_gives_members_payments_and_households_without_a_call(app: Ap
         ["Jean-Pierre BARBIER", "Monique BARBIER"],
     ]
     assert guardians(app) == {"Hugo CHEVALIER": "Sophie CHEVALIER"}
-    assert any("10,00" in problem and "avoir" in problem for problem in report.problems())
+    assert any("10,00" in problem and "avance" in problem for problem in report.problems())
     assert [field.name for field in app.members.custom_fields()] == ["Pupitre"]
     annie, michel = detail(app, "Annie DUVAL"), detail(app, "Michel DUVAL")
     assert (michel.extra, annie.extra) == ({"Pupitre": "Basse"}, {"Pupitre": "Alto"})

@@ -558,9 +558,10 @@ def test_a_statement_that_names_who_paid_is_a_statement(office: Office) -> None:
         office.take("Date;Nom;Référence;Montant;Solde", "02/01/2027;EDF;F12;-45,00;955,00")
 
 
-def test_our_own_list_as_the_screen_shows_it_changes_nothing(office: Office) -> None:
+@pytest.mark.parametrize("state_header", ["État", "Statut"])
+def test_our_own_list_as_the_screen_shows_it_changes_nothing(office: Office, state_header: str) -> None:
     office.take("Nom;Prénom;Ville", "Aubert;Claire;Niort")
-    headers = "N°;Organisation;Représentant;Ville;Statut;Cotisation 2027"
+    headers = f"N°;Organisation;Représentant;Ville;{state_header};Cotisation 2027"
     report = office.take(headers, "0001;Claire Aubert;;Niort;À régler;45 € à venir")
     assert (counts(report), report.warnings) == ({"unchanged": 1}, 0)
     assert all(parse_member_state(_(label)) or are_dues_statuses([_(label)]) for label in STATUS_LABELS.values())

@@ -271,7 +271,7 @@ def test_merges_upon_merges_are_separated_from_the_last(app: Application) -> Non
     before, first = dump_tables(app.store), merge(app, both.old, both.new)
     second = merge(app, both.members["Abeille"], both.old)
     assert [row.kept_id for row in app.merge.merges()] == [both.members["Abeille"]] * 2
-    with pytest.raises(CannotUnmergeError, match="Annulez d’abord"):
+    with pytest.raises(CannotUnmergeError, match="Défaites d’abord"):
         app.merge.unmerge(first)
     app.merge.unmerge(second)
     app.merge.unmerge(first)

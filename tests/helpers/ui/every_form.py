@@ -220,7 +220,7 @@ def instalments(window: MainWindow) -> None:
     page = window.current_page()
     assert isinstance(page, DuesPage)
     menu = page.debts.build_row_menu(page.debts.list.table.current_row())
-    next(action for action in menu.actions() if action.text() == "Échéancier…").trigger()
+    next(action for action in menu.actions() if action.text() == "Payer en plusieurs fois…").trigger()
 
 
 def duplicate_a_training(window: MainWindow) -> None:

@@ -232,7 +232,7 @@ class Treasurer:
 
     def reads_accounts(self, year: int) -> list[str]:
         """Return a year's totals, then its missing items."""
-        view = self.accounts("Comptable")
+        view = self.accounts("Fin d’exercice")
         wanted = view.period.findText(f"Exercice {year}")
         if steps := wanted - view.period.currentIndex():
             self.click(view.period)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import enum
 
-from secretariat.core.i18n import N_, TextChoices, get_choice_labels
+from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels
 
 
 class Territory(enum.StrEnum):
@@ -12,6 +12,10 @@ class Territory(enum.StrEnum):
 
     METROPOLE = "metropole"
     CALEDONIE = "caledonie"
+
+    @property
+    def area_title(self) -> str:
+        return _("Province") if self is Territory.CALEDONIE else _("Département")
 
 
 class MembershipYearKind(TextChoices):

@@ -188,7 +188,10 @@ class IdentitySection(FormSection):
         is_club = not (detail or self.context).member_kind.has_organisations
         needs_siret = not self.context.features.isdisjoint(("grants", "invoices"))
         self.form.fields["siret"].setVisible(not is_club or needs_siret or bool(detail and detail.siret))
-        self.form.fields["departements"].setVisible(not is_club or bool(detail and detail.departements))
+        has_provinces = detail is not None and detail.territory is Territory.CALEDONIE
+        self.form.fields["departements"].setVisible(
+            not (is_club or has_provinces) or bool(detail and detail.departements)
+        )
 
     def _explain_member_kind(self, kind: MemberKind) -> tuple[str, str] | None:
         """Say how the chosen kind of members changes the dues, if it does."""

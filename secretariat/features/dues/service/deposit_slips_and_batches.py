@@ -218,7 +218,7 @@ class DepositSlipActions(PaymentActions):
         """
         with self._store.write(N_("Cheque deposited")) as unit:
             payment = unit.load(Payment, command.id, command.version)
-            unit.label(N_("Cheque {number} deposited"), number=payment.cheque_number or payment.number)
+            unit.label(N_("Cheque of {name} deposited"), name=get_payer_name(unit, payment))
             first = payment.deposit_from
             if first is not None and not first <= command.banked_on <= self._today(unit):
                 error = UserError(

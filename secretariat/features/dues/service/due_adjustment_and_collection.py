@@ -54,6 +54,7 @@ from secretariat.features.ledger.rules import (
     ZERO,
     AdjustmentKind,
 )
+from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Note
 
 
@@ -138,8 +139,8 @@ class DueActions(BaseService):
             else:
                 _check_not_below_paid(due, amount, paid, currency)
             unit.label(
-                N_("Due {reference} changed to {amount}"),
-                reference=due.reference,
+                N_("Due of {name} changed to {amount}"),
+                name=_get_debtor_name(unit, due),
                 amount=format_money(amount, currency),
             )
             kind = AdjustmentKind.COMPLEMENT if amount > called else AdjustmentKind.REDUCTION
@@ -172,8 +173,8 @@ class DueActions(BaseService):
             _check_not_below_paid(due, called, paid, currency)
             cover_increase_with_credit(unit, due, called - before, today)
             unit.label(
-                N_("Due {reference} changed to {amount}"),
-                reference=due.reference,
+                N_("Due of {name} changed to {amount}"),
+                name=_get_debtor_name(unit, due),
                 amount=format_money(called, currency),
             )
 
@@ -184,7 +185,7 @@ class DueActions(BaseService):
         """
         with self._store.write(N_("Instalments agreed")) as unit:
             due = unit.load(Due, command.id, command.version)
-            unit.label(N_("Instalments of {reference} agreed"), reference=due.reference)
+            unit.label(N_("Instalments of {name} agreed"), name=_get_debtor_name(unit, due))
             currency, today = load_currency(unit.session), self._today(unit)
             called, paid = load_amount_and_paid(unit, due)
             if command.parts and sum(part.amount for part in command.parts) != called - paid:
@@ -211,21 +212,18 @@ class DueActions(BaseService):
                 due = unit.load(Due, command.id, command.version)
                 if load_amount_and_paid(unit, due)[1] > 0:
                     raise DuePaidError(
-                        N_(
-                            "A payment was received for {reference}. To write off the rest, choose “Change the "
-                            "amount due”."
-                        ),
-                        reference=due.reference,
+                        N_("A payment was received for {name}. To write off the rest, choose “Change the amount due”."),
+                        name=_get_debtor_name(unit, due),
                     )
                 if len(commands) == 1:
-                    unit.label(N_("Due {reference} cancelled"), reference=due.reference)
+                    unit.label(N_("Due of {name} cancelled"), name=_get_debtor_name(unit, due))
                 _cancel(unit, due, self._today(unit), command.reason)
 
     def set_due_follow_up(self, command: SetDueFollowUp) -> None:
         """Record a dispute, a promised payment date or a planned direct debit on a due, a place or a sale."""
         with self._store.write(N_("Follow-up saved")) as unit:
             due = unit.load(Receivable, command.id, command.version)
-            unit.label(N_("Follow-up of {reference} saved"), reference=due.reference)
+            unit.label(N_("Follow-up of {name} saved"), name=_get_debtor_name(unit, due))
             due.is_disputed = command.is_disputed
             due.promised_on, due.debited_on = command.promised_on, command.debited_on
 
@@ -277,6 +275,10 @@ def _cancel(unit: WriteUnit, due: Due, on: date, reason: str) -> None:
 def load_amount_and_paid(unit: WriteUnit, due: Due) -> tuple[Decimal, Decimal]:
     """Return a due's current amount and the total paid on it."""
     return receivable_balances.load_amount_and_paid(unit.session, due.id)
+
+
+def _get_debtor_name(unit: WriteUnit, due: Receivable) -> str:
+    return due.counterparty if due.party_id is None else unit.get(Party, due.party_id).name
 
 
 def _check_not_below_paid(due: Due, amount: Decimal, paid: Decimal, currency: Currency) -> None:

@@ -97,9 +97,9 @@ from secretariat.features.ledger.service import record_transaction, set_receipt
 from secretariat.features.members.models import Party
 
 _CANCELLATION_LABELS = {
-    None: N_("Payment {number} cancelled"),
-    PaymentReversal.BOUNCED: N_("Payment {number} unpaid"),
-    PaymentReversal.REFUNDED: N_("Payment {number} refunded"),
+    None: N_("Payment of {name} cancelled"),
+    PaymentReversal.BOUNCED: N_("Payment of {name} unpaid"),
+    PaymentReversal.REFUNDED: N_("Payment of {name} refunded"),
 }
 
 
@@ -258,7 +258,7 @@ def _load_credit(unit: WriteUnit, payment: Payment) -> Allocation:
     for allocation in load_allocations(unit.session, is_of_payments([payment.id])):
         if allocation.is_credit:
             return allocation
-    raise NoFundsAvailableError(N_("Payment {number} is already fully used."), number=payment.number)
+    raise NoFundsAvailableError(N_("This payment is already fully used."))
 
 
 PAYMENT_TABLES = frozenset(kind.__tablename__ for kind in (Payment, Split, Due))  # the tables that a payment changes
@@ -460,7 +460,7 @@ class PaymentActions(BaseService):
         """Allocate a payment's credit to dues of any member, from today on. Raises ``ValidationError``."""
         with self._store.write(N_("Credit used")) as unit:
             payment = unit.load(Payment, command.id, command.version)
-            unit.label(N_("Payment {number} allocated to dues"), number=payment.number)
+            unit.label(N_("Credit of {name} used"), name=get_payer_name(unit, payment))
             lock_due_creation(unit)
             _lock_debts(unit, payment.party_id, ids=command.allocation)
             enrolment = PayerEnrolment(unit, self._today(unit))
@@ -508,8 +508,8 @@ class PaymentActions(BaseService):
         with self._store.write(N_("Payment cancelled")) as unit:
             payment = unit.load(Payment, command.id, command.version)
             if payment.cancelled_on is not None:
-                raise PaymentCancelledError(N_("The payment {number} was already cancelled."), number=payment.number)
-            unit.label(_CANCELLATION_LABELS[command.ending], number=payment.number)
+                raise PaymentCancelledError(N_("This payment was already cancelled."))
+            unit.label(_CANCELLATION_LABELS[command.ending], name=get_payer_name(unit, payment))
             today = self._today(unit)
             first = min(max(payment.paid_on, load_first_unlocked_date(unit.session)), today)
             ended_on = command.ended_on or (today if command.ending else first)
@@ -566,7 +566,7 @@ def undo_payments(unit: WriteUnit, values: Mapping[str, Any]) -> None:
 def check_payment_editable(unit: WriteUnit, payment: Payment, *, is_matched: bool = False) -> None:
     """Raise ``PaymentNotEditableError`` if a payment is cancelled, on a deposit slip or bank-matched."""
     if payment.cancelled_on is not None:
-        raise PaymentNotEditableError(N_("The payment {number} was already cancelled."), number=payment.number)
+        raise PaymentNotEditableError(N_("This payment was already cancelled."))
     if payment.slip_id is not None:
         raise PaymentNotEditableError(
             N_("The cheque from {name} is on slip {number}. Cancel that slip first."),
@@ -670,9 +670,9 @@ def _split_checked(
     return split
 
 
-_ASSIGNED = N_("Payment {number} moved to {name}")
-_WITH_CREDIT = N_("Payment {number} moved to {name}, with {credit} as credit")
-_LOCKED = N_("Payment {number} allocated to the dues of {name} (locked period: the payer’s name stays)")
+_ASSIGNED = N_("Payment moved to {name}")
+_WITH_CREDIT = N_("Payment moved to {name}, with {credit} as credit")
+_LOCKED = N_("Payment allocated to the dues of {name} (locked period: the payer’s name stays)")
 
 
 class PaymentAssignmentActions(PaymentActions):
@@ -689,7 +689,7 @@ class PaymentAssignmentActions(PaymentActions):
             session, payment = unit.session, unit.load(Payment, command.id, command.version)
             party, open_on = unit.get(Party, command.party_id), load_first_unlocked_date(session)
             if payment.cancelled_on is not None:
-                raise PaymentCancelledError(N_("The payment {number} was already cancelled."), number=payment.number)
+                raise PaymentCancelledError(N_("This payment was already cancelled."))
             check_not_refunded(session, [payment.id])
             lock_due_creation(unit)
             _lock_debts(unit, party.id)
@@ -711,9 +711,7 @@ class PaymentAssignmentActions(PaymentActions):
                     "{name} owes only {owed}, and this payment is in a locked period. Unlock the accounts first."
                 )
                 raise ValidationError({"party_id": UserError(message, name=party.name, owed=owed)})
-            unit.label(
-                label, number=payment.number, name=party.name, credit=format_money(split.rest, load_currency(session))
-            )
+            unit.label(label, name=party.name, credit=format_money(split.rest, load_currency(session)))
             allocate_anew(unit, payment, [*others, *build_splits(split)], open_on)
             enrolment.link_payments([payment.id])
             unit.touch(payment)

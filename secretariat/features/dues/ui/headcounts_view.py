@@ -120,7 +120,7 @@ def build_headcount_columns(context: DuesColumnContext) -> tuple[TableColumn, ..
             title=lambda: pgettext("headcount", "Known"),
             text=lambda row: format_count(row.known),
             value=lambda row: row.known,
-            width=70,
+            width=92,
             kind="number",
             tone=lambda _row: "text2",
         ),

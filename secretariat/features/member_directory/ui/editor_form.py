@@ -241,7 +241,7 @@ class MemberForm(FormWidget):
     def _add_departement_field(self) -> None:
         departement = QLineEdit()
         departement.setPlaceholderText(_("From the postcode"))
-        self.add("departement", _("Département"), departement, 4)
+        self.add("departement", self.data.setting.territory.area_title, departement, 4)
         self._add_declared_fields(ADDRESS)
 
     def _add_contacts_section(self) -> None:

@@ -168,7 +168,7 @@ class ImportLinePanel(Panel):
         self.reason.set_result("neutral" if line is not None and line.done else "bad", reasons)
         self._show_options(line)
         for text in line.warnings if line is not None else ():
-            self._add_detail(_("To check"), text)
+            self._add_detail(_("Detail") if line is not None and line.done else _("To check"), text)
         for difference in line.differences if line is not None else ():
             before = _("before: {value}", value=difference.before) if difference.before else ""
             self._add_detail(difference.label, difference.after or "—", before)
@@ -193,7 +193,7 @@ class ImportLinePanel(Panel):
 ALL = "all"
 _MAX_NAMES = 8
 _NARROW_WIDTH = 900
-_NON_MEMBER_CHIP = "nobody"  # lines that are headings, totals, gifts or refunds
+_NON_MEMBER_CHIP = "nobody"  # lines that are headings, totals, gifts, refunds or further contacts
 _KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, digits need the Shift key
 _TONES = {
     LineStatus.NEW: ("ok", "done"),
@@ -266,7 +266,11 @@ def _format_detail(line: ImportLine) -> str:
 
 def _chip_key(line: ImportLine) -> str:
     """Return the key of a line's filter chip. Headings and totals do not count as rejected."""
-    return _NON_MEMBER_CHIP if line.done and line.status is LineStatus.REFUSED else str(line.status)
+    return (
+        _NON_MEMBER_CHIP
+        if line.done and line.status in (LineStatus.REFUSED, LineStatus.UNCHANGED)
+        else str(line.status)
+    )
 
 
 def _group_heading(row: ImportReviewRow) -> tuple[int, str]:
@@ -281,6 +285,8 @@ def _group_heading(row: ImportReviewRow) -> tuple[int, str]:
         return 2, _("To check")
     if line.status is LineStatus.CHANGED:
         return 3, _("Changed")
+    if _chip_key(line) == _NON_MEMBER_CHIP:
+        return 6, _("Other lines")
     return (4, _("New")) if line.status is LineStatus.NEW else (5, _("Nothing to do"))
 
 
@@ -445,6 +451,12 @@ class ImportReviewStep(QWidget):
     def take_focus(self) -> None:
         """Focus the dues question if it is unanswered, otherwise the list."""
         (self.question.buttons[True] if self.needs_dues_answer else self.view).setFocus()
+
+    @property
+    def has_lines_to_check(self) -> bool:
+        """Return whether a line is rejected, doubtful or has a warning."""
+        lines = self.report.lines if self.report is not None else ()
+        return any(not line.done and (line.reasons or line.warnings) for line in lines)
 
     @property
     def needs_dues_answer(self) -> bool:

@@ -450,7 +450,7 @@ class MemberImportWizard(ModalDialog):
         self.back.setVisible(step > FILE)
         self.back.setText(_("Columns") if step == REVIEW else _("Back"))
         self.undecided_label.setText(self._format_undecided_warning() if step == REVIEW and is_idle else "")
-        self.save.setVisible(step == REVIEW and is_idle)
+        self.save.setVisible(step == REVIEW and is_idle and self.review_step.has_lines_to_check)
         self.back.setEnabled(is_idle)
         self.steps.setEnabled(is_idle)
         if step == FILE:

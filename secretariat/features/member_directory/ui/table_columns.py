@@ -257,7 +257,7 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
         TableColumn(key="postcode", title=lambda: _("Postcode"), kind="muted", width=92, is_hidden=True),
         TableColumn(
             key="departement",
-            title=lambda: _("Département"),
+            title=lambda: setting().territory.area_title,
             kind="muted",
             width=140,
             is_hidden=True,

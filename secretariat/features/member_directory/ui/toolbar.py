@@ -106,7 +106,8 @@ class MemberFilterBar(QFrame):
         self._connect()
 
     def set_territory(self, territory: Territory) -> None:
-        """Make the search hint mention RIDET in New Caledonia, and SIRET elsewhere."""
+        """Make the search hint mention RIDET in New Caledonia, and SIRET elsewhere; name the area filter."""
+        self.fields["departement"].set_label(territory.area_title)
         if not self._has_organisations:
             return
         is_caledonian = territory is Territory.CALEDONIE

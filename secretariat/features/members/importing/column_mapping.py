@@ -157,8 +157,9 @@ def _find_exported_columns(table: ParsedTable) -> dict[int, str]:
     keys = {index: KEPT_AS_EXTRA for index, header in enumerate(table.headers) if _is_extra_header(header)}
     keys |= {index: "" for index, header in enumerate(table.headers) if header in computed}
     names = [normalize_header(header) for header in table.headers]
-    if {"organisation", "representant", "statut"} <= set(names):  # the member list as shown
-        index = names.index("statut")
+    state_header = "statut" if "statut" in names else "etat"  # version 1.0 exported « Statut »
+    if {"organisation", "representant", state_header} <= set(names):  # the member list as shown
+        index = names.index(state_header)
         if are_dues_statuses([row.cells[index] for row in table.rows[:SAMPLE_ROW_COUNT] if row.cells[index]]):
             keys[index] = ""
             if "".join(names[index + 1 : index + 2]).startswith("cotisation"):

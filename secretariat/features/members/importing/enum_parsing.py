@@ -41,7 +41,7 @@ _FILE_PREFIX = re.compile(r"(?:dossier|inscription|adh[ée]sion|demande)\s+", re
 _WITHDRAWN = re.compile(r"\b(?:annul|refus|rejet|abandon|resili|desist|cancel|declined|rejected|liste d.attente)")
 _DUES_STATUSES = frozenset(
     ("a payer", "a regler", "en retard", "exempte", "non appele", "partiel", "cotisation non demandee", "pas paye")
-) | {"a renouveler", "saison prochaine", "cheques remis"}
+) | {"a renouveler", "saison prochaine", "cheques remis", "rien a payer"}
 _KINDS_OF_MEMBERS = frozenset(
     (
         "associe",

@@ -554,7 +554,11 @@ _SIMPLE = (
         is_deciding=True,
     ),
     _build_field(
-        "state_since", N_("State since"), MEMBERSHIP, "etat depuis, etat depuis le, state since", tense=DateTense.EITHER
+        "state_since",
+        N_("State since"),
+        MEMBERSHIP,
+        "etat depuis, statut depuis, etat depuis le, state since",
+        tense=DateTense.EITHER,
     ),
     _build_field(
         "admitted_by", N_("Admitted by"), MEMBERSHIP, "admis par, organe d admission, decision d admission, admitted by"

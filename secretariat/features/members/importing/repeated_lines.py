@@ -295,4 +295,4 @@ def _merge_contact_line(first: MemberImportDraft, draft: MemberImportDraft) -> N
         if key not in _PER_CONTACT_KEYS:
             first_values.setdefault(key, value)
     draft.add_warning(_("Another contact of “{name}” (line {line}).", name=first.name, line=first.line))
-    draft.done = _("Combined with line {line}", line=first.line)
+    draft.done = _("Contact added")

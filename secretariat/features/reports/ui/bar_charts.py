@@ -8,6 +8,7 @@ from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QFontMetrics, QHelpEvent, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
+from secretariat.core.i18n import _
 from secretariat.ui import badge_and_gauge_painting, theme
 
 _ROW_HEIGHT, _BAR_HEIGHT, _GAP, _EDGE = 27, 10, 8, 6
@@ -208,9 +209,12 @@ class StackedFigureBar(FigureBarChart):
     def sizeHint(self) -> QSize:
         return QSize(320, 24 + theme.current().px(_ROW_HEIGHT) * (1 + self._is_wrapped()))
 
+    def _format_legend(self) -> list[str]:
+        return [_("{name}: {value}", name=line.label, value=line.figure) for line in self.lines]
+
     def _measure_legend_items(self) -> list[int]:
         metrics = QFontMetrics(theme.current().font("small"))
-        return [metrics.horizontalAdvance(f"{line.figure} {line.label}") + 24 for line in self.lines]
+        return [metrics.horizontalAdvance(text) + 24 for text in self._format_legend()]
 
     def _is_wrapped(self) -> bool:
         return sum(self._measure_legend_items()) > self.width()
@@ -241,13 +245,13 @@ class StackedFigureBar(FigureBarChart):
         ]
         badge_and_gauge_painting.draw_stack_bar(painter, QRectF(_EDGE, 6, self.width() - 2 * _EDGE, 12), parts)
         painter.setFont(look.font("small"))
-        for index, (line, token) in enumerate(zip(self.lines, _SEGMENT_COLORS, strict=True)):
+        for index, (text, token) in enumerate(zip(self._format_legend(), _SEGMENT_COLORS, strict=True)):
             box = self.get_line_rect(index)
             painter.setPen(Qt.PenStyle.NoPen)
             painter.setBrush(look.color(token))
             painter.drawRoundedRect(QRectF(box.left() + _EDGE, box.center().y() - 5, 10, 10), 2, 2)
             painter.setPen(look.color("text"))
-            painter.drawText(box.adjusted(_EDGE + 15, 0, 0, 0), _LEFT, f"{line.figure} {line.label}")
+            painter.drawText(box.adjusted(_EDGE + 15, 0, 0, 0), _LEFT, text)
 
 
 class YearsLegend(QWidget):

@@ -108,18 +108,18 @@ def test_ticks_give_the_balance_of_the_statement_and_each_side_of_a_transfer_has
     book.record(book.page.transfer_button, amount="300")
     assert book.lines("label", "category", "account", "income")[0] == "Dépôt d’espèces Dépôt de 300 Caisse → Banque –"
     show_book(book.window, TransactionsRoute(TransactionFilter(account_id=1)))
-    assert book.footer().startswith("Solde pointé : 0 · Entrées : 300 · Sorties : 600")
+    assert book.footer().startswith("Solde vérifié : 0 · Entrées : 300 · Sorties : 600")
     book.select("Dépôt")
     book.hands.press("Space")
-    assert book.footer().startswith("Solde pointé : 300 ")
+    assert book.footer().startswith("Solde vérifié : 300 ")
     table, model = book.page.transactions.list.table, book.page.transactions.list.model
     book.hands.click(table.viewport(), table.visualRect(model.index(1, model.columnCount() - 1)).center())
-    assert book.footer().startswith("Solde pointé : −300 ")
+    assert book.footer().startswith("Solde vérifié : −300 ")
     book.hands.press("Ctrl+Z")
     assert [book.page.transactions.is_ticked(row) for row in model.shown_rows()] == [True, False]
     cash_id = next(row.id for row in book.page.book.accounts if row.name == "Caisse")
     show_book(book.window, TransactionsRoute(TransactionFilter(account_id=cash_id)))
-    assert book.footer().startswith("Solde pointé : 0 ")
+    assert book.footer().startswith("Solde vérifié : 0 ")
 
 
 def test_a_members_money_pays_her_dues_only_if_chosen_and_the_rest_needs_a_category(book: BookDriver) -> None:
@@ -257,9 +257,9 @@ def test_the_vat_held_is_paid_from_the_list_of_what_is_owed(book: BookDriver) ->
             ReceivableAdjustment(receivable_id=sale_id, kind=AdjustmentKind.VAT, amount=Decimal(20), noted_on=TODAY)
         )
     show_book(book.window, ReceivablesRoute())
-    book.run_action("Stage", "Enregistrer un paiement")
+    book.run_action("Stage", "Saisir un paiement")
     save_payment(book.window, method="transfer")
-    book.run_action("TVA", "Enregistrer un paiement")
+    book.run_action("TVA", "Saisir un paiement")
     book.save()
     assert (book.lines("label"), book.balances()) == ([], "100 · 0")
 

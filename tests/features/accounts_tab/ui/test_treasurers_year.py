@@ -53,7 +53,7 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
     show_book(window, ReceivablesRoute())
     for name, (_rate, amount, method) in (*MEMBERS.items(), ("Luc", ("", "12", "cheque"))):
         if amount:
-            book.run_action(name, "Enregistrer un paiement")
+            book.run_action(name, "Saisir un paiement")
             save_payment(window, amount, method=method, category="Dons" if name == "Guy" else "")
     assert book.balances() == "1200 · 3000 · 110 · 257"
     book.click(next(link for link in page.balances.findChildren(QPushButton) if link.text() == "Déposer les chèques"))
@@ -67,7 +67,7 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
 
     show_book(window, NewReceivableRoute())
     book.save(amount="36", party_id="Paul", description="Essence", category_id="Déplacements")
-    book.run_action("Essence", "Enregistrer un paiement")
+    book.run_action("Essence", "Saisir un paiement")
     book.save()
     assert book.footer().endswith("À recevoir : 80 · À payer : 0")
     for amount, category, method, account in (
@@ -94,7 +94,7 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
     for text in ("Remise de 257", "Dépôt d’espèces"):
         book.select(text)
         hands.press("Space")
-    assert simplify_amounts(page.cleared_balance.text()) == "Solde pointé (Banque) : 1757"
+    assert simplify_amounts(page.cleared_balance.text()) == "Solde vérifié (Banque) : 1757"
     assert book.select("Bea").transaction.is_cleared
     page.transactions.list.select_filter("unticked")
     assert set(book.lines("account")) == {"Banque", "Livret d’épargne", "Banque → Livret d’épargne"}

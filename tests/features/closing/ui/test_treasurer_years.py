@@ -117,7 +117,7 @@ def create_scale_and_call_2026(she: Treasurer) -> None:
     assert " 4050 " in texts(scale.frame.total)  # 3 × 300 + 2 × 600 + 2 × 900 + 150
     she.home()
     she.click("Préparer")
-    assert call(she) == "4050 · 8 cotisations à demander · 1 adhérent dispensé ne doit rien"
+    assert call(she) == "4050 · 8 cotisations à demander · 1 adhérent n’a rien à payer"
     she.assert_screens(
         home=["Cotisations 2026 · 0 % · 0 reçus sur 4050 · 4050 à recevoir"],
         members=[
@@ -259,7 +259,7 @@ def two_headcounts_correct_their_calls(she: Treasurer) -> None:
 def estive_leaves_and_still_owes(she: Treasurer) -> None:
     """Its 600 are no longer reminded, but stay in every total; Caillou's 300 are late by now."""
     she.advance_to(2026, 6, 30)
-    she.member_menu("Estive", "Changer le statut")
+    she.member_menu("Estive", "Changer l’état")
     she.hands.type("D")
     she.press("Ctrl+Return")
     she.assert_screens(
@@ -299,7 +299,7 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
     assert " 3680 " in texts(scale.frame.total)
     she.home()
     she.click("Préparer")
-    assert call(she) == "3680 · 7 cotisations à demander · 1 adhérent dispensé ne doit rien"
+    assert call(she) == "3680 · 7 cotisations à demander · 1 adhérent n’a rien à payer"
     she.assert_screens(
         home=[
             "Cotisations 2027 · 8 % · 300 reçus sur 3680 · 3380 à recevoir",

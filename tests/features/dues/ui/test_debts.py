@@ -75,7 +75,7 @@ def test_the_button_counts_those_whom_the_desk_then_writes_to(
     hands.wait(200)
     hands.click(view.card.left_out_link)
     cell_texts = [view.list.model.columns[7].text(row) for row in view.list.model.shown_rows()]
-    assert (cell_texts[0], cell_texts[1][:11]) == ("Litige", "Promis pour")
+    assert (cell_texts[0], cell_texts[1][:11]) == ("Désaccord", "Promis pour")
     wanted = {row.id for row in view.list.model.rows if row.collection_status is CollectionStatus.TO_REMIND}
     assert view.card.remind.text() == f"Relancer ({len(wanted)})"
     hands.click(view.card.remind)
@@ -110,7 +110,7 @@ def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_e
         next(action for action in menu.actions() if action.text() == text).trigger()
         hands.wait(200)
 
-    choose("Échéancier…")
+    choose("Payer en plusieurs fois…")
     hands.type("4")
     hands.press("Ctrl+Return")
     now = next(debt for debt in view.list.model.rows if debt.id == row.id)
@@ -121,7 +121,7 @@ def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_e
         CollectionStatus.TO_COME,
     )
     assert view.inspector._since.text().startswith(f"dont {format_money(row.owed / 4, 'EUR')} à payer")
-    choose("Mettre fin à l’échéancier")
+    choose("Arrêter les mensualités")
     assert next(debt.late for debt in view.list.model.rows if debt.id == row.id) == row.owed
 
 
@@ -319,6 +319,6 @@ def test_a_debtor_who_holds_credit_is_paid_with_it_from_its_panel(
     app.dues.record_payment(kept)
     hands.wait(200)
     offered = (button for button in view.inspector.findChildren(QPushButton) if button.isVisible())
-    hands.click(next(button for button in offered if button.text().startswith("Utiliser son avoir")))
+    hands.click(next(button for button in offered if button.text().startswith("Utiliser son avance")))
     hands.wait(200)
     assert (view.list.table.current_row().owed, view.list.table.current_row().credit) == (row.owed / 2, 0)

@@ -164,11 +164,11 @@ def test_what_is_done_every_day_has_a_button_in_sight(opened: MainWindow, hands:
         }
 
     view = page_of(opened, hands, LateDuesRoute()).debts
-    assert {"Enregistrer un paiement", "Autres actions"} <= buttons()
+    assert {"Saisir un paiement", "Autres actions"} <= buttons()
     menu = view.build_row_menu(next(row for row in view.list.model.rows if len(row.dues) == 1))
     offered = {action.text() for action in menu.actions()}
     assert {
-        "Promesse de paiement, prélèvement ou litige…",
+        "Promesse de paiement, prélèvement ou désaccord…",
         "Modifier le montant dû…",
         "Annuler la cotisation…",
     } <= offered

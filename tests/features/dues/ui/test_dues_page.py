@@ -222,7 +222,7 @@ def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen
     assert row is not None
     menu = view.build_row_menu((row,))
     assert isinstance(menu, QMenu)
-    assert menu.actions()[1].text() == "Enregistrer un paiement"
+    assert menu.actions()[1].text() == "Saisir un paiement"
     next(action for action in menu.actions() if action.text().startswith("Promesse")).trigger()
     form = view._split.side.currentWidget()
     assert isinstance(form, FormPanel)
@@ -546,7 +546,7 @@ def test_closing_a_year_asks_once(screen: Screen, app: Application) -> None:
     screen.page.season.year_actions.close_year()
     screen.settle()
     assert asked == [
-        "Clôturer l’année 2027\u202f? 3 cotisations restent dues et pourront être réglées après la clôture."
+        "Clôturer l’année 2027\u202f? 3 cotisations restent dues et pourront être payées après la clôture."
     ]
     detail = app.dues.campaign_detail()
     assert detail.campaign is not None
@@ -640,7 +640,7 @@ def test_an_invoice_number_finds_its_debt_and_leaves_the_dues(
 
 def test_an_excess_is_kept_as_credit_and_only_a_likely_typo_is_held_back(screen: Screen, app: Application) -> None:
     form = screen.open_payment("Caillou & Fils")
-    for amount, hint, credits in (("3000", "de trop", []), ("350", "50,00\xa0€ en avoir", [50])):
+    for amount, hint, credits in (("3000", "de trop", []), ("350", "50,00\xa0€ comme avance", [50])):
         form.focus(form.amount)
         screen.qtbot.keyClicks(form.amount, amount)
         assert hint in form.fields[form.amount].message

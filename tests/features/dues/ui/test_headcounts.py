@@ -79,7 +79,7 @@ def test_answers_are_typed_in_a_row_and_what_is_understood_is_said(view: Headcou
         hands.press("Return")
     hands.wait()
     assert declared(view) == {"Caillou & Fils": 19, "Atelier Brume": 14, "Nacelle": None}
-    assert flat(view.detail.whole_text()) == "Appel de cotisation du 4 janvier : 2 réponses sur 3"
+    assert flat(view.detail.whole_text()) == "Appel de cotisation du 4 janvier : 2 effectifs connus sur 3"
     assert_accessible(view)
     assert_no_cut_text(view)
 

@@ -168,7 +168,7 @@ def test_payment_form_proposes_the_household_rate_to_the_spouse_and_keeps_an_exc
     form.submit()
     club.settle()
     assert (club.statuses()["Claire"], club.totals()) == ("Payé", (65, 65))
-    assert flat(club.view.card.apart.text()) == "Avoirs non utilisés : 10,00 €"
+    assert flat(club.view.card.apart.text()) == "Avances non utilisées : 10,00 €"
 
 
 def test_rates_page_adds_a_rate_and_refuses_to_remove_one_in_use(club: Club) -> None:

@@ -484,7 +484,7 @@ def test_the_people_of_an_event_are_exported_as_a_table(screen: Screen, tmp_path
     next(action for action in menu.actions() if action.text() == "Exporter les participants…").trigger()
     screen.settle()
     headers, *lines = target.read_text("utf-8-sig").splitlines()
-    assert headers == "Nom;Organisme;Numéro d’adhérent;E-mail;Prix à payer;Notes;Statut;Mode d’inscription"
+    assert headers == "Nom;Organisme;Numéro d’adhérent;E-mail;Prix à payer;Notes;État;Mode d’inscription"
     assert len(lines) == sum(row.state is not RegistrationState.CANCELLED for row in detail.registrations)
 
 

@@ -300,7 +300,7 @@ def test_exported_people_come_back_and_the_caterer_reads_no_address(app: Applica
     detail = app.events.detail(1)
     write_list_spreadsheet(tmp_path / "a.csv", build_participant_list(detail), Progress())
     headers, *lines = (tmp_path / "a.csv").read_text("utf-8-sig").splitlines()
-    assert headers.endswith("Prix à payer;Tarif;Payé;Reste dû;Déjeuner;Notes;Statut;Mode d’inscription")
+    assert headers.endswith("Prix à payer;Tarif;Payé;Reste dû;Déjeuner;Notes;État;Mode d’inscription")
     assert {step.action for step in plan_list_import(app, build_list_import(1, headers, *lines)).steps} == {"already"}
     with ThreadPoolExecutor() as lane:
         lane.submit(write_list_pdf, app, tmp_path / "a.pdf", build_caterer_list(detail)).result()

@@ -151,7 +151,7 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
     hands.click(dialog.sent_button)
     fill(opened, hands)
     step(view, hands, 5)
-    choose("Enregistrer un paiement…")
+    choose("Saisir un paiement…")
     save_payment(opened, paid_on="hier")
     assert view.row is not None
     assert (view.row.standing, view.row.received, view.costs.add_button.isVisible()) == (

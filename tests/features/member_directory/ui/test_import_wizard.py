@@ -396,6 +396,21 @@ def test_a_dropped_file_is_read(qtbot: QtBot, window: QWidget, context: UiContex
     wizard.reject()
 
 
+def test_a_second_contact_is_added_and_leaves_nothing_to_check(
+    qtbot: QtBot, window: QWidget, context: UiContext, tmp_path: Path
+) -> None:
+    source = tmp_path / "contacts.csv"
+    source.write_text("Raison sociale;Prénom;Nom;Ville\nZénith;Marie;Dupont;Niort\nZénith;Paul;Martin;Niort", "utf-8")
+    wizard = _open(qtbot, window, context, source)
+    wizard.check_lines()
+    context.runner.wait_idle()
+    review = wizard.review_step
+    assert review.model.rows[1].line.done == "Contact ajouté"
+    assert review.chips.chip("unchanged").isHidden()
+    assert wizard.save.isHidden()
+    wizard.reject()
+
+
 def test_the_report_can_be_saved(
     qtbot: QtBot, window: QWidget, context: UiContext, source: Path, tmp_path: Path
 ) -> None:

@@ -287,10 +287,10 @@ def test_nothing_is_undone_from_the_search_and_no_key_reaches_the_page(
     opened.go_to(LiveMeetingRoute(assembly(app)))
     before = app.history()
     hands.press("Ctrl+K", "Ctrl+Z", "Ctrl+2", "F2")
-    hands.type("annuler")
+    hands.type("défaire")
     palette = opened.search_palette
     assert palette is not None
-    assert (palette.field.text(), titles(palette)[0]) == ("annuler", "Annuler")
+    assert (palette.field.text(), titles(palette)[0]) == ("défaire", "Défaire")
     assert opened.current_page() is opened.page("sitting")
     hands.press("Return")
     assert app.history() == before
@@ -366,7 +366,7 @@ def test_what_is_done_to_one_record_is_found_from_anywhere(opened: MainWindow) -
         ("liste d'attente", "Inscrits et"),
         ("places impayées", "Places à payer"),
         ("attestation", "Certificats"),
-        ("saisir des p", "Enregistrer un paiement"),
+        ("saisir des p", "Saisir un paiement"),
     ):
         assert any(title.startswith(expected) for title in titles(ask(opened, text), SearchGroup.ACTIONS)[:3]), text
     assert titles(ask(opened, "demandes sur"))[0] == "Demandes sur les données personnelles"

@@ -63,12 +63,12 @@ def test_the_record_in_hand_answers_the_words_of_users(
 ) -> None:
     assert titles(ask(opened, "deces"), SearchGroup.ACTIONS) == [
         "Décès d’un contact",
-        "Changer le statut d’un adhérent",
+        "Changer l’état d’un adhérent",
     ]
     opened.search_palette.dismiss()
     party_id = shown_member(opened)
     for text in ("demission", "radier"):
-        assert ask(opened, text).results_view.hits[0].title.text == "Changer le statut", text
+        assert ask(opened, text).results_view.hits[0].title.text == "Changer l’état", text
     hands.press("Return")
     state = QApplication.activeModalWidget().form.fields["state"].control
     assert (state.value(), state.hasFocus()) == (None, True), "nothing grave is chosen for the user"
@@ -96,7 +96,7 @@ def test_a_death_at_a_firm_is_that_of_a_contact(opened: MainWindow, hands: Simul
     she = next(contact for contact in page.member.detail.contacts if contact.is_present(app.today))
     for text in ("mort", "deces"):
         action_titles = titles(ask(opened, text), SearchGroup.ACTIONS)
-        assert (action_titles[0], "Changer le statut" in action_titles) == (
+        assert (action_titles[0], "Changer l’état" in action_titles) == (
             f"Décès d’un contact\xa0: {she.name}",
             False,
         )

@@ -44,7 +44,7 @@ def test_the_objective_of_a_new_task_is_hidden_until_asked_for(opened: MainWindo
     settle(opened)
     (dialog,) = opened.findChildren(FormDialog)
     assert [key for key, field in dialog.form.fields.items() if field.isVisible()] == ["text", "due_on", "assignee"]
-    next(link for link in dialog.findChildren(QPushButton) if link.text() == "Objectif, court ou long terme…").click()
+    next(link for link in dialog.findChildren(QPushButton) if link.text() == "Objectif et horizon…").click()
     assert dialog.focusWidget() is dialog.form.fields["objective"].control
 
     dialog.reject()
