@@ -147,7 +147,7 @@ def test_what_others_were_sent_is_still_read_and_their_documents_go_only_when_as
     attach_file(app, sample.firm, "message.eml", b"From: <yq@kermesse.example>\r\nSubject: Bonjour\r\n\r\nMerci\r\n")
     assert app.privacy.plan_erasure([sample.member]).documents == (
         "convention.txt · Atelier Brume",
-        "Pièces jointes de l’envoi «\u00a0Lettre libre\u00a0»",
+        "Pièces jointes de l’envoi «\u00a0Message simple\u00a0»",
     )
     app.anonymise([sample.member])
     with app.store.read() as unit:

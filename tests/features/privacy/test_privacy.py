@@ -100,7 +100,7 @@ def test_everything_held_on_a_former_member_is_on_the_paper_and_in_the_data(
         "sans gluten",
         "VIR QUILLEVERE",
         "Virement",
-        "Lettre libre",
+        "Message simple",
         "à remercier",
         "juin 2030",
         "CNIL",

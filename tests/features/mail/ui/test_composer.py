@@ -161,13 +161,15 @@ def test_on_a_small_window_the_options_lie_behind_a_button(
 
 
 def write_to(opened: MainWindow, hands: SimulatedUser, count: int) -> MailComposerPage:
-    """Tick the first members of the list, then « Écrire »."""
+    """Tick the first members of the list, then « Écrire », and leave the text for the recipients."""
     opened.settings.ui["sender"] = "drafts"
     opened.go_to(MembersRoute())
     hands.wait()
     page = opened.current_page()
     assert isinstance(page, MembersPage)
     page.actions_.write_to(page.view.shown_rows()[:count])
+    hands.wait(200)
+    hands.press("Esc")
     hands.wait(200)
     composer = opened.current_page()
     assert isinstance(composer, MailComposerPage)
@@ -435,7 +437,9 @@ def test_a_letter_can_be_read_before_it_leaves(composer: MailComposerPage, hands
 def test_names_are_added_one_after_the_other_or_everybody_at_once(opened: MainWindow, hands: SimulatedUser) -> None:
     opened.go_to(ComposerRoute())
     hands.wait(200)
-    composer, rows = opened.current_page(), opened.context.opened.overview.rows()
+    hands.press("Esc")
+    composer = opened.current_page()
+    rows = opened.context.opened.overview.rows()
     assert isinstance(composer, MailComposerPage)
     active = [row for row in rows if row.state == "active"]
     for row in active[3:6]:
@@ -444,6 +448,7 @@ def test_names_are_added_one_after_the_other_or_everybody_at_once(opened: MainWi
     assert names(composer) == [row.name for row in active[3:6]]
     opened.go_to(ComposerRoute())
     hands.wait(200)
+    hands.press("Esc")
     hands.click(
         next(button for button in composer.message.empty_state.findChildren(QPushButton) if "actifs" in button.text())
     )

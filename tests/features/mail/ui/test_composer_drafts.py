@@ -51,8 +51,6 @@ class Office:
         (self.folder / "devis.txt").write_text("12", encoding="utf-8")
         self.composer.attach_file(self.folder / "devis.txt")
         self.hands.wait(300)
-        self.composer.editing.open()
-        self.hands.wait(200)
         self.hands.type(text)
         self.hands.press(*(["Ctrl+Return"] if keeps else []))
         self.hands.wait(500)
@@ -210,6 +208,8 @@ def test_ctrl_f_on_the_desk_types_into_a_field_that_is_seen(office: Office) -> N
 
 def test_a_click_into_a_message_that_is_still_to_be_written_opens_it(office: Office) -> None:
     office.go(WriteToMembersRoute((office.one,)))
+    office.hands.press("Esc")
+    assert not office.composer.editing.is_open
     office.hands.click(office.composer.message.mail.text.viewport())
     office.hands.wait(300)
     assert office.composer.editing.is_open

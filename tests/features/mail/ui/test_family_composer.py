@@ -10,7 +10,7 @@ from secretariat import bootstrap
 from secretariat.core.routes import Route
 from secretariat.features.association.commands import CompleteSender, SaveSignatory
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.mail.routes import WriteToMembersRoute
+from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.routes import SendConvocationRoute
@@ -73,6 +73,7 @@ def test_checks_and_counts_describe_the_convocation_of_families(opened: MainWind
 def test_quick_message_is_signed_by_its_writer_unless_she_chooses(opened: MainWindow, hands: SimulatedUser) -> None:
     party_ids = opened.context.opened.members.active_ids()
     composer = compose(opened, hands, WriteToMembersRoute(party_ids))
+    hands.press("Esc")
     signers = composer.options.signers
     labels = [signers.itemText(index) for index in range(signers.count())]
     assert labels == ["Moi (Camille Morel)", "La présidente (Françoise Allain)", "Personne"]
@@ -103,6 +104,8 @@ def test_copy_to_the_second_parent_can_be_declined(opened: MainWindow, hands: Si
     composer = compose(opened, hands, WriteToMembersRoute((child,)))
     opened.resize(1366, 768)
     hands.wait(300)
+    hands.press("Esc")
+    hands.wait(300)
     assert composer.options.parent_copies.isVisible()
     assert "2" in composer.foot.send.text()
     composer.options.parent_copies.click()
@@ -122,3 +125,20 @@ def test_a_page_count_that_ends_while_another_letter_loads_is_ignored(
     assert errors == []
     hands.wait(400)
     assert len(composer.recipients.selected()) == 1
+
+
+def test_a_plain_message_opens_ready_to_type_and_asks_for_recipients_next(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    opened.resize(1366, 728)
+    composer = compose(opened, hands, ComposerRoute())
+    hands.type("Gymnase fermé")
+    editor = composer.editing.editor
+    assert not editor.fields.isVisible()
+    hands.click(editor.insert)
+    assert editor.fields.isVisible()
+    hands.press("Ctrl+Return")
+    hands.type("monique")
+    hands.wait(200)
+    assert "Gymnase fermé" in composer.correspondence.body
+    assert composer.list.member_picker.text() == "monique"

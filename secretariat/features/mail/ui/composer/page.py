@@ -155,7 +155,7 @@ class MailComposerPage(BaseComposerPage):
     def search_field(self) -> SearchField:
         """Return the merge field search while editing; otherwise open and return the recipient search."""
         if self.editing.is_open:
-            return self.editing.editor.field_search
+            return self.editing.editor.open_field_search()
         self.list.open_search()
         return self.list.search
 
@@ -264,15 +264,24 @@ class MailComposerPage(BaseComposerPage):
             self.list.table.selectRow(0)
         self.update_layout()
         self.start_validation()
-        if before is None and not self.recipients.all and can_add_recipients(self.route):
+        starts_with_text = self._is_blank_message(text) and not self.context.opened.store.is_read_only
+        if before is None and self.lacks_recipients and not starts_with_text:
             self.list.open_member_picker()
         elif before is None:
             self.list.table.setFocus()
         has_typed_text = can_add_recipients(self.route) and drafts.get(build_typed_text_key(self.draft_name()))
-        if before is None and (has_typed_text or self.is_template_mode):
+        if before is None and (starts_with_text or has_typed_text or self.is_template_mode):
             self.editing.open()
         elif before is None and text.remedy is ObstacleSource.SENDER:
             self.ask_sender_details()  # other letters ask when they are sent, but these cannot be
+
+    def _is_blank_message(self, text: Correspondence) -> bool:
+        return can_add_recipients(self.route) and text.kind == LETTER.name and LETTER.hint in text.body
+
+    @property
+    def lacks_recipients(self) -> bool:
+        """Return whether the user has yet to choose any recipient."""
+        return not self.recipients.all and can_add_recipients(self.route)
 
     @property
     def is_template_mode(self) -> bool:
@@ -294,17 +303,19 @@ class MailComposerPage(BaseComposerPage):
         draft = {**self.recipients.to_draft(), "ticks": ticks, "files": files, "text": self.editing.to_draft()}
         draft |= {"signer": self._quick_signer} if self._quick_signer else {}
         if isinstance(self.route, WriteToMembersRoute):
-            names = [recipient.addressee.name for recipient in self.recipients.selected()]
-            audience = names[0] if len(names) == 1 else ngettext("{count} recipient", "{count} recipients", len(names))
             draft |= {
                 "members": sorted(self.route.party_ids),
                 "added": list(self.added),
                 "kind": text.kind,
-                "title": f"{text.mailing_title} · {audience}",
+                "title": f"{text.mailing_title} · {self._format_audience()}",
                 "draft": self.route.draft,
                 "people": {str(party_id): name for party_id, name in self.added.items() if name},
             }
         save_letter_draft(self.context.drafts, self.draft_name(), draft)
+
+    def _format_audience(self) -> str:
+        names = [recipient.addressee.name for recipient in self.recipients.selected()]
+        return names[0] if len(names) == 1 else ngettext("{count} recipient", "{count} recipients", len(names))
 
     def leave_after_sending(self, mailing_id: int) -> Callable[[], object]:
         """Archive the draft, return to the previous page, and return a callback that reopens the draft."""
@@ -638,6 +649,10 @@ class MailComposerPage(BaseComposerPage):
         self.header.back.setText(_("Mailing") if is_writing and not self.is_template_mode else self._previous_page)
         if self.correspondence is not None and is_writing:
             subtitle = self.correspondence.remark or _("The same for the e-mail and the letter")
+            if self.lacks_recipients:
+                subtitle = _("You will choose the recipients next.")
+            elif can_add_recipients(self.route):
+                subtitle = self._format_audience()
             self.header.show_texts(_(self.correspondence.template.label), subtitle)
         elif self.correspondence is not None and self._has_single_recipient():
             name = next(iter(self.recipients.all.values())).addressee.name
@@ -699,11 +714,13 @@ class ComposerEditMode(QObject):
         if "editor" not in vars(self):
             return True
         editor = self.editor
-        is_previewed = is_narrow and editor.preview.isChecked()
+        has_preview = not self._composer.lacks_recipients
+        is_previewed = has_preview and is_narrow and editor.preview.isChecked()
         editor.setVisible(self.is_open and not is_previewed)
         editor.foot.setVisible(self.is_open)
         editor.set_narrow(is_narrow)
-        return not self.is_open or not is_narrow or is_previewed
+        editor.preview.setEnabled(has_preview)
+        return not self.is_open or (has_preview and not is_narrow) or is_previewed
 
     @property
     def is_open(self) -> bool:
@@ -772,6 +789,8 @@ class ComposerEditMode(QObject):
 
     def _open(self, text: Correspondence, people: Sequence[Mapping[str, Any]]) -> None:
         composer, reader = self._composer, self._composer.current_recipient()
+        if self.is_open or composer.route is None:  # requested twice, or left meanwhile
+            return
         if text is not composer.correspondence:  # reloaded meanwhile
             self.open()
             return
@@ -790,6 +809,7 @@ class ComposerEditMode(QObject):
             people,
             has_organisations=self._context.member_kind.has_organisations,
         )
+        self.editor.is_plain_message = text.kind == LETTER.name and not composer.is_template_mode
         self.editor.configure_save_option(
             as_new_template=text.kind == LETTER.name, is_optional=not composer.is_template_mode
         )
@@ -952,6 +972,8 @@ class ComposerEditMode(QObject):
         self._show_recipients()
         if self._composer.is_template_mode:
             self._composer.leave()
+        elif self._composer.lacks_recipients:
+            self._composer.list.open_member_picker()
 
     def _show_recipients(self) -> None:
         composer, self._before_edit = self._composer, None

@@ -111,11 +111,11 @@ class ComposerTextEditor(QFrame):
         self.field_search = SearchField(_("Insert…"), key="/")
         self.field_search.searched.connect(self.fields.apply_filter)
         self.field_search.list_focus_requested.connect(self._insert_first_match)
-        caption = label(_("Conditional text"), "small")
-        legend = wrap_layout(row(ConditionalTextLegend(), (caption, 1), KeyCap("F2"), margins=(16, 10, 12, 10)))
+        caption = label(_("Conditional text"), "small", wrap=True)
+        self._legend = wrap_layout(row(ConditionalTextLegend(), (caption, 1), KeyCap("F2"), margins=(16, 10, 12, 10)))
         search = row(self.field_search, margins=(12, 12, 12, 0))
         self.fields_panel = wrap_layout(
-            column(search, (row(self.fields, margins=(12, 0, 0, 0)), 1), divider_line(), legend, spacing=6)
+            column(search, (row(self.fields, margins=(12, 0, 0, 0)), 1), divider_line(), self._legend, spacing=6)
         )
         self.fields_panel.setFixedWidth(_FIELDS_WIDTH)
         self.body_editor.connect_field_list(self.fields)
@@ -158,6 +158,7 @@ class ComposerTextEditor(QFrame):
         )
         self.setLayout(column(self.fault, self.conflict_strip, (panes, 1), self.channel_warning, spacing=0))
         self._values: Mapping[str, Any] = {}
+        self.is_plain_message = False  # it rarely needs merge fields, so they wait behind « Insérer »
         self._debounce = make_debounce_timer(self, _DEBOUNCE_MS, self.typed)
         self.body_editor.changed.connect(self._debounce.start)
         self.subject.typed.connect(self._debounce.start)
@@ -185,6 +186,7 @@ class ComposerTextEditor(QFrame):
         self.conflict_strip.clear_conflict()
         self.channel_warning.hide()
         self._head.setVisible(kind.has_subject)
+        self._legend.setVisible("{%" in body)
         self.fields.set_template_type(kind, has_organisations=has_organisations)
         self.fields.set_hints(
             {
@@ -201,17 +203,25 @@ class ComposerTextEditor(QFrame):
 
     def set_narrow(self, is_narrow: bool) -> None:
         """Switch to the narrow layout, in which the field list and the preview are shown on demand."""
-        self.fields_panel.setVisible(not is_narrow or self.insert.isChecked())
-        self.insert.setVisible(is_narrow)
+        hides_fields = is_narrow or self.is_plain_message
+        self.fields_panel.setVisible(not hides_fields or self.insert.isChecked())
+        self.insert.setVisible(hides_fields)
         self.preview.setVisible(is_narrow)
         self.key.setVisible(not is_narrow)
+
+    def open_field_search(self) -> SearchField:
+        """Show the list of merge fields if it is hidden, and return its search field."""
+        if self.fields_panel.isHidden():
+            self.insert.setChecked(True)
+            self.fields_panel.show()
+        return self.field_search
 
     def set_read_only(self, is_read_only: bool) -> None:
         """Disable or enable editing and the buttons that change the text."""
         for part in (self.body_editor.surface, self.subject, self.fields_panel, self.bold):
             part.setEnabled(not is_read_only)
-        for widget in (self.original, self.accept_button):
-            widget.setVisible(not is_read_only)
+        self.original.setVisible(not is_read_only and not self.is_plain_message)
+        self.accept_button.setVisible(not is_read_only)
         self.cancel.setText(_("Close") if is_read_only else _("Discard the draft"))
 
     def configure_save_option(self, *, as_new_template: bool, is_optional: bool) -> None:
