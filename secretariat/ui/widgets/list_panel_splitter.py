@@ -27,6 +27,7 @@ class ListPanelSplitter(QWidget):
         self.list_width = self._min_panel_width = 0  # set while the panel takes the remaining width
         self._is_narrow = self._is_beside = False
         self._layout_name = ""
+        self._is_list_hidden = False
         self._splitter = QSplitter(Qt.Orientation.Horizontal)
         self._splitter.setHandleWidth(1)
         self._splitter.setChildrenCollapsible(False)
@@ -82,6 +83,15 @@ class ListPanelSplitter(QWidget):
         else:
             self._lay_out_side_by_side()
 
+    def set_list_hidden(self, is_hidden: bool) -> None:
+        """Give the whole width to the panel, or show the list again."""
+        self._is_list_hidden = is_hidden
+        self._left.setHidden(is_hidden)
+        if self._is_narrow:
+            self._lay_out_overlapping()
+        else:
+            self._lay_out_side_by_side()
+
     def hide_panel(self) -> None:
         """Hide the panel and give its space to the list."""
         self._right.hide()
@@ -124,7 +134,7 @@ class ListPanelSplitter(QWidget):
             self._splitter.setSizes([max(self.width() - width - 1, 1), width])
 
     def _lay_out_overlapping(self) -> None:
-        width = self.width() if self.list_width else min(self._requested_width, self.width())
+        width = self.width() if self.list_width or self._is_list_hidden else min(self._requested_width, self.width())
         self._right.setGeometry(self.width() - width, 0, width, self.height())
         self._edge.setGeometry(self.width() - width - 1, 0, 1, self.height())
         self._right.raise_()

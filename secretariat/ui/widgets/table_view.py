@@ -614,6 +614,11 @@ class RowTableView(QTableView):
                 return
             line += by
 
+    def set_row_height(self, height: int) -> None:
+        """Set the height of the rows, in pixels at 100 %."""
+        self._row_height = height
+        self._restyle()
+
     def columns_state(self) -> dict[str, Any]:
         """Return the column order, widths, visibility and sort as plain values for the settings."""
         return self.column_layout.state()

@@ -221,7 +221,7 @@ def test_a_person_is_checked_in_once_at_an_instant(
     (row,) = app.events.registrations(event_id)
     clock.instant = datetime(2027, 6, 1, 8, 34, tzinfo=PARIS)
     result = assert_undoable(app, lambda: app.events.check_in(row.id))
-    assert (result.name, result.arrived_at.time(), result.is_feminine) == ("Yasmine Toumi", time(8, 34), True)
+    assert (result.name, result.arrived_at.time()) == ("Yasmine Toumi", time(8, 34))
     detail = app.events.detail(event_id)
     assert (detail.row.counts.present, detail.row.counts.expected) == (1, 0)
     assert detail.check_in_since == result.arrived_at

@@ -9,6 +9,8 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 import pytest
+from PySide6.QtGui import QAction
+from PySide6.QtWidgets import QMenu
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
@@ -91,3 +93,13 @@ def show(qtbot: QtBot, look: Theme, app: Application, size: tuple[int, int] = (1
     page.activate()
     screen.settle()
     return screen
+
+
+def collect_menu_actions(menu: QMenu) -> dict[str, QAction]:
+    """Return the entries of a menu and of its submenus, by text."""
+    return {
+        action.text(): action
+        for part in (menu, *menu.findChildren(QMenu))
+        for action in part.actions()
+        if action.text()
+    }

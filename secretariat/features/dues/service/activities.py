@@ -95,4 +95,5 @@ def _end_activity(unit: WriteUnit, activity: Activity, year: int) -> None:
         return
     for link in load_records_by(session, MemberActivity.activity_id, activity.id):
         unit.delete(link)
-    unit.delete(activity)
+    message = N_("Some events are meant for “{name}”. Choose another activity in these events first.")
+    unit.delete(activity, while_used=UserError(message, name=activity.name))

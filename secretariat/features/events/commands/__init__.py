@@ -28,6 +28,7 @@ class EventFields:
     kind: EventKind = EventKind.OTHER
     kind_id: int | None = None
     body_id: int | None = None
+    activity_id: int | None = None
     starts_on: date
     starts: time
     ends_on: date

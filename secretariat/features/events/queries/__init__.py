@@ -60,7 +60,7 @@ from secretariat.features.events.rules import (
     local_time_to_utc,
 )
 from secretariat.features.events.rules.tickets import ZERO
-from secretariat.features.members.models import Contact, Membership, Party, PartyName
+from secretariat.features.members.models import Activity, Contact, Membership, Party, PartyName
 from secretariat.features.members.queries.search_details import load_search_details
 from secretariat.features.members.rules import Gender, PartyKind, State, infer_gender
 
@@ -125,6 +125,7 @@ def load_event_detail(session: Session, event_id: int, *, now: datetime) -> Even
         registrations=load_registration_rows(session, event_id),
         ticket_types=load_event_prices(session, event).ticket_types,
         money=load_event_money(session, event_id),
+        activity=session.get_one(Activity, event.activity_id).name if event.activity_id else "",
     )
 
 

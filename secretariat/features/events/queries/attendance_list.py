@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import and_, or_, select
@@ -10,12 +12,21 @@ from sqlalchemy.orm import Session, aliased
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import name_key
+from secretariat.features.dues.models import Enrolment, EnrolmentActivity
+from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.events.models import Event
 from secretariat.features.events.queries import load_registration_rows
 from secretariat.features.events.rows import AttendanceListRow, last_name_sort_key
 from secretariat.features.events.rules import RegistrationState
-from secretariat.features.members.models import Contact, Membership, Party
+from secretariat.features.members.models import Category, Contact, Membership, Party
+from secretariat.features.members.queries.dues_options import load_activity_names, load_member_activity_ids
+from secretariat.features.members.queries.search_details import load_search_details
 from secretariat.features.members.rules import PartyKind, State
+
+
+class _MemberGroups(NamedTuple):
+    rate: str
+    activity_ids: set[int]
 
 
 def load_attendance_list(session: Session, event: Event) -> tuple[AttendanceListRow, ...]:
@@ -33,11 +44,59 @@ def load_attendance_list(session: Session, event: Event) -> tuple[AttendanceList
         if row.state is not RegistrationState.CANCELLED
     ]
     listed = {row.person_id or name_key(row.name) for row in rows}
-    for member in _load_members(session, event.starts_at.astimezone(ZoneInfo(event.time_zone)).date()):
+    day = event.starts_at.astimezone(ZoneInfo(event.time_zone)).date()
+    for member in _load_members(session, day):
         if listed.isdisjoint((member.person_id, name_key(member.name))):
             listed.add(member.person_id or name_key(member.name))
             rows.append(member)
-    return tuple(sorted(rows, key=lambda row: (row.sort_key, row.name)))
+    rows.sort(key=lambda row: (row.sort_key, row.name))
+    return _add_groups(session, rows, day, event.activity_id)
+
+
+def _add_groups(
+    session: Session, rows: list[AttendanceListRow], on: date, activity_id: int | None
+) -> tuple[AttendanceListRow, ...]:
+    """Complete the members' lines with their rate, their activities and whether they are expected."""
+    groups_by_party = _load_member_groups(session, on)
+    activity_names = load_activity_names(session)
+    search_keys = load_search_details(session)
+
+    def complete(row: AttendanceListRow) -> AttendanceListRow:
+        groups = groups_by_party.get(row.organisation_id or row.person_id or 0)
+        if groups is None:
+            return row
+        activities = [name for id_, name in activity_names.items() if id_ in groups.activity_ids]
+        return replace(
+            row,
+            is_expected=row.registration_id is not None or activity_id in (None, *groups.activity_ids),
+            groups=" · ".join((groups.rate, *activities)),
+            # Not an organisation's key, by which a contact's name would find all of her colleagues.
+            member_search_key=search_keys.get(row.person_id or 0, ""),
+        )
+
+    return tuple(map(complete, rows))
+
+
+def _load_member_groups(session: Session, on: date) -> dict[int, _MemberGroups]:
+    """Load by party id the rate and activities of a date's season; those on the record for a member not enrolled."""
+    usual_activities = load_member_activity_ids(session)
+    usual_rates = select(Membership.party_id, Category.name).join(Category, Category.id == Membership.category_id)
+    usual = {
+        party_id: _MemberGroups(rate, usual_activities.get(party_id, set()))
+        for party_id, rate in session.execute(usual_rates.order_by(Membership.id))
+    }
+    enrolments = (
+        select(Enrolment.party_id, Category.name, EnrolmentActivity.activity_id)
+        .join(Category, Category.id == Enrolment.category_id)
+        .outerjoin(EnrolmentActivity, EnrolmentActivity.enrolment_id == Enrolment.id)
+        .where(Enrolment.year == load_period(session, on).year)
+    )
+    enrolled: dict[int, _MemberGroups] = {}
+    for party_id, rate, activity_id in session.execute(enrolments):
+        groups = enrolled.setdefault(party_id, _MemberGroups(rate, set()))
+        if activity_id:
+            groups.activity_ids.add(activity_id)
+    return usual | enrolled
 
 
 def _load_members(session: Session, on: date) -> list[AttendanceListRow]:

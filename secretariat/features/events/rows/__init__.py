@@ -169,6 +169,8 @@ class EventDetail:
     registrations: tuple[RegistrationRow, ...]
     ticket_types: tuple[TicketType, ...] = ()
     money: EventMoney = EventMoney()
+    activity_id: int | None = None
+    activity: str = ""
 
     @property
     def prices(self) -> EventPrices:
@@ -218,7 +220,11 @@ class ParticipantSuggestion:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AttendanceListRow:
-    """Hold a line of an event's tick list: a registration, or else a member or a guest who has none."""
+    """Hold a line of an event's tick list: a registration, or else a member or a guest who has none.
+
+    ``groups`` names a member's rate and activities. ``is_expected`` is false for an unregistered member who does not
+    take the event's activity.
+    """
 
     name: str
     sort_key: str = ""
@@ -229,6 +235,9 @@ class AttendanceListRow:
     email: str = ""
     is_member: bool = False
     is_present: bool = False
+    is_expected: bool = True
+    groups: str = ""
+    member_search_key: str = ""
 
     @property
     def id(self) -> tuple[object, ...]:
@@ -236,7 +245,7 @@ class AttendanceListRow:
 
     @property
     def search_key(self) -> str:
-        return search_key(self.name, self.organisation_name)
+        return search_key(self.name, self.organisation_name, self.groups, self.member_search_key)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -306,7 +315,6 @@ class EventCheckInResult:
     registration_id: int
     name: str
     organisation_name: str
-    is_feminine: bool
     arrived_at: datetime | None
     is_member: bool
     is_walk_in: bool = False

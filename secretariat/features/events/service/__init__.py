@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import uuid
+from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date, datetime
 from decimal import Decimal
@@ -21,6 +22,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.models import Association
+from secretariat.features.dues.queries.rates import load_activities
 from secretariat.features.events import calendar_export, documents, queries
 from secretariat.features.events.commands import (
     BulkEvent,
@@ -63,9 +65,11 @@ from secretariat.features.events.rules import (
     parse_custom_kind_id,
 )
 from secretariat.features.events.service.registration_and_check_in import RegistrationActions, promote_waiting
+from secretariat.features.events.service.series import choose_following_events, extend_edit_to_series
 from secretariat.features.events.ticket_ledger import TicketLedger, TicketMoney
 from secretariat.features.ledger.models import Receivable, Split
 from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.members.models import Activity
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 
 
@@ -159,6 +163,7 @@ class EventsService(EventKindActions, RegistrationActions):
     """Manage events and their registrations."""
 
     registrations = query_method(queries.load_registration_rows)
+    activities = query_method(load_activities)
     comers = query_method(queries.load_attendee_counts)
 
     def rows(self, starts: date, ends: date) -> tuple[EventRow, ...]:
@@ -252,23 +257,35 @@ class EventsService(EventKindActions, RegistrationActions):
             ]
             if not copies:
                 raise UserError(N_("The calendar already has these events on these dates. Nothing was created."))
+            new_series: defaultdict[str, str] = defaultdict(lambda: str(uuid.uuid4()))
+            for copy in copies:
+                copy.series_uid = copy.series_uid and new_series[copy.series_uid]
             _set_journal_label(unit, copies, N_("Event “{title}” created"), N_("{count} events created"))
             return [copy.id for copy in copies]
 
     def edit_event(self, command: EditEvent) -> tuple[PromotedParticipant, ...]:
-        """Update an event and return the people promoted from the waiting list to any added places."""
+        """Update an event and return the people promoted from the waiting list to any added places.
+
+        In a series, asks whether the following dates change too.
+        """
         with self._store.write(N_("Event “{title}” changed"), title=command.title.strip()) as unit:
             event = unit.edit(Event, command.event_id, command.version)
-            starts_at = event.starts_at
+            before = Event.column_values(event)
             _apply_details(unit, event, command, event.time_zone, queries.load_zone_and_currency(unit.session)[1])
-            if event.state is EventState.POSTPONED and event.starts_at != starts_at:
+            if event.state is EventState.POSTPONED and event.starts_at != before["starts_at"]:
                 event.state = EventState.OPEN  # the event now has a new date
             _bump_sequence(unit, event)
+            unit.session.flush()  # settles which fields the form really changed; see ``WriteUnit.edit``
+            following = extend_edit_to_series(unit.session, event, before)
+            for later in following:
+                _bump_sequence(unit, later)
+            if following:
+                unit.label(N_("{count} events changed"), count=len(following) + 1)
             if repeat_count := _repeat_event(unit, event, command):
                 unit.label(
                     N_("Event “{title}” repeated: {count} dates in all"), title=event.title, count=repeat_count + 1
                 )
-            return promote_waiting(unit, event)
+            return tuple(person for changed in (event, *following) for person in promote_waiting(unit, changed))
 
     def postpone(self, command: PostponeEvent) -> None:
         """Move an event to a new date and time, or mark it as postponed without a date."""
@@ -286,8 +303,14 @@ class EventsService(EventKindActions, RegistrationActions):
             _bump_sequence(unit, event)
 
     def cancel_event(self, event_id: int, version: int | None = None) -> None:
-        """Cancel an event; it keeps its registrations but is no longer counted."""
-        self._set_state(event_id, version, EventState.CANCELLED, N_("Event “{title}” cancelled"))
+        """Cancel an event and, on request, the rest of its series. Registrations are kept but no longer counted."""
+        with self._store.write("") as unit:
+            event = unit.load(Event, event_id, version)
+            title = _("Cancel the following sessions too?")
+            events = [event, *choose_following_events(unit.session, event, title, after=event.starts_at)]
+            _set_journal_label(unit, events, N_("Event “{title}” cancelled"), N_("{count} events cancelled"))
+            for cancelled in events:
+                _change_state(unit, cancelled, EventState.CANCELLED)
 
     def open_event(self, event_id: int, version: int | None = None) -> None:
         """Open an event for registration, whether it was a draft, closed, cancelled or postponed."""
@@ -298,11 +321,17 @@ class EventsService(EventKindActions, RegistrationActions):
         self._set_state(event_id, version, EventState.CLOSED, N_("Registrations for “{title}” closed"))
 
     def delete_event(self, event_id: int, version: int | None = None) -> None:
-        """Delete an event. Raises ``EventHasRegistrationsError`` if anyone ever registered."""
-        with self._store.write(N_("Event “{title}” deleted")) as unit:
+        """Delete an event and, on request, the rest of its series.
+
+        Raises ``EventHasRegistrationsError`` if anyone ever registered.
+        """
+        with self._store.write("") as unit:
             event = unit.load(Event, event_id, version)
-            unit.label(N_("Event “{title}” deleted"), title=event.title)
-            _delete_event(unit, event)
+            title = _("Delete the following sessions too?")
+            events = [event, *choose_following_events(unit.session, event, title, after=event.starts_at)]
+            _set_journal_label(unit, events, N_("Event “{title}” deleted"), N_("{count} events deleted"))
+            for deleted in events:
+                _delete_event(unit, deleted)
 
     def delete_events(self, event_ids: Sequence[int]) -> None:
         """Delete several events; none is deleted if one of them has registrations."""
@@ -365,7 +394,7 @@ class EventsService(EventKindActions, RegistrationActions):
             half_days = load_half_days_to_sign(unit.session, detail.row)
             is_club = not association.member_kind.has_organisations
             people = load_attendance_list(unit.session, unit.get(Event, event_id)) if is_club else ()
-        members = [person.name for person in people if person.registration_id is None]
+        members = [person.name for person in people if person.registration_id is None and person.is_expected]
         document = documents.build_event_attendance_sheet(association, logo, detail, half_days, members)
         return write_attendance_sheet(target, document, progress=progress)
 
@@ -384,10 +413,14 @@ class EventsService(EventKindActions, RegistrationActions):
         with self._store.write(label) as unit:
             event = unit.load(Event, event_id, version)
             unit.label(label, title=event.title)
-            if event.state is state:
-                raise InvalidEventTransitionError(N_("“{title}” already has this status."), title=event.title)
-            event.state = state
-            _bump_sequence(unit, event)
+            _change_state(unit, event, state)
+
+
+def _change_state(unit: WriteUnit, event: Event, state: EventState) -> None:
+    if event.state is state:
+        raise InvalidEventTransitionError(N_("“{title}” already has this status."), title=event.title)
+    event.state = state
+    _bump_sequence(unit, event)
 
 
 def _set_journal_label(unit: WriteUnit, events: Sequence[Event], singular: str, plural: str) -> None:
@@ -399,6 +432,8 @@ def _set_journal_label(unit: WriteUnit, events: Sequence[Event], singular: str, 
 
 def _repeat_event(unit: WriteUnit, event: Event, details: EventFields) -> int:
     """Create the rest of an event's series and return the number of copies; those of a draft are drafts."""
+    if details.frequency and event.series_uid is None:
+        event.series_uid = event.uid
     copies = [copy for day in details.list_repeat_dates() if (copy := _copy_event(unit, event, day))]
     for copy in copies:
         copy.link = event.link
@@ -478,6 +513,8 @@ def _build_column_values(unit: WriteUnit, details: EventFields, zone: str, code:
             errors[field] = error
     if errors:
         raise ValidationError(errors)
+    if details.activity_id is not None:
+        unit.get(Activity, details.activity_id)  # a colleague may have deleted it
     return (
         Event.column_values(details)
         | moments

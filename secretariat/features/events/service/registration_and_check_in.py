@@ -50,7 +50,6 @@ from secretariat.features.events.rules.half_days import HalfDayHours
 from secretariat.features.events.rules.tickets import ZERO, ParticipantPriceCategory
 from secretariat.features.events.ticket_ledger import TicketLedger
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import Gender, infer_gender
 
 
 class HalfDayCheckIn:
@@ -490,7 +489,6 @@ def _get_arrival_time(unit: WriteUnit, event: Event, at: datetime | None) -> dat
 
 def _build_check_in(unit: WriteUnit, row: Registration, event: Event) -> EventCheckInResult:
     unit.session.flush()
-    person = unit.session.get(Party, row.person_id) if row.person_id is not None else None
     left = AmountLeft()
     if row.price:
         TicketLedger(unit).sync(Registration.id == row.id)
@@ -500,7 +498,6 @@ def _build_check_in(unit: WriteUnit, row: Registration, event: Event) -> EventCh
         row,
         registration_id=row.id,
         left=max(ZERO, left.balance - left.held),
-        is_feminine=person is not None and infer_gender(person.civility) is Gender.WOMAN,
         arrived_at=row.arrived_at.astimezone(ZoneInfo(event.time_zone)) if row.arrived_at else None,
         is_member=queries.is_member(unit.session, row.organisation_id, row.person_id),
     )

@@ -40,12 +40,15 @@ class EventAttendanceDialog(ModalDialog):
         self.add_guest = button(_("Add as a guest"), icon="plus", on=self._add_guest)
         self.tick_all = button(_("Tick all"), on=lambda: self._tick(self.model.shown_rows(), True))
         self.untick_all = button(_("Untick all"), on=lambda: self._tick(self.model.shown_rows(), False))
+        self.shows_all = QCheckBox(
+            _("Also show the members who do not take “{name}”", name=detail.activity.replace("&", "&&"))
+        )
         self.count = label("", "strong")
         self.model = RowTableModel(
             (
                 checkbox_column(self._is_ticked),
-                TableColumn(key="name", title=lambda: _("Name"), width=240, stretch=2, is_sortable=False),
-                TableColumn(key="from", title=lambda: "", text=_format_origin, kind="muted", stretch=1),
+                TableColumn(key="name", title=lambda: _("Name"), width=240, stretch=1, is_sortable=False),
+                TableColumn(key="from", title=lambda: "", text=_format_origin, kind="muted", stretch=4),
             )
         )
         self.table = CheckableTableView(self.model, self._is_ticked, row_height=30, name=_("Attendance"), lead=12)
@@ -56,10 +59,13 @@ class EventAttendanceDialog(ModalDialog):
         self.body.addLayout(row(self.tick_all, self.untick_all, None, self.count))
         self.body.addLayout(row((self.search, 1), self.add_guest))
         self.body.addWidget(wrap_in_card(self.table), 1)
+        self.body.addWidget(self.shows_all)
         self.body.addWidget(self.charges_price)
         self.body.addWidget(self.problems)
         self.charges_price.setVisible(bool(detail.member_price or detail.guest_price))
         self.save = self.add_form_buttons(_("Save"), on=self._save)
+        self.shows_all.setVisible(not all(person.is_expected for person in people))
+        self.shows_all.toggled.connect(self._show_people)
         self.table.ticked.connect(self._tick)
         self.table.clicked.connect(self._on_cell_clicked)
         self.search.textChanged.connect(self._show_people)
@@ -71,10 +77,17 @@ class EventAttendanceDialog(ModalDialog):
     def _is_ticked(self, person: AttendanceListRow) -> bool:
         return person.id in self._ticked
 
+    def _list_group(self) -> list[AttendanceListRow]:
+        """List the people shown without a search: those expected and those ticked, or everybody on request."""
+        if self.shows_all.isChecked():
+            return self._people
+        return [person for person in self._people if person.is_expected or self._is_ticked(person)]
+
     def _show_people(self) -> None:
         text = self.search.text()
+        people = self._people if text.strip() else self._list_group()
         self.model.replace(
-            sorted(self._people, key=lambda person: not starts_name_words(text, person.name, person.organisation_name))
+            sorted(people, key=lambda person: not starts_name_words(text, person.name, person.organisation_name))
         )
         self.model.set_search(text)
         is_listed = any(is_same_name(text, person.name) for person in self.model.shown_rows())
@@ -82,7 +95,8 @@ class EventAttendanceDialog(ModalDialog):
         self._show_count()
 
     def _show_count(self) -> None:
-        count, total = len(self._ticked), len(self._people)
+        count = len(self._ticked)
+        total = len(self._list_group())
         self.count.setText(
             ngettext("{count} present of {registered}", "{count} present of {registered}", count, registered=total)
         )
@@ -99,10 +113,16 @@ class EventAttendanceDialog(ModalDialog):
             self._tick((person,), not self._is_ticked(person))
 
     def _tick_best_match(self) -> None:
-        if not self.search.text().strip():
+        """Tick the single match; among several, let the user choose in the list."""
+        text = self.search.text().strip()
+        if not text:
             return
-        if matches := self.model.shown_rows():
-            self._tick(matches[:1], True)
+        shown = self.model.shown_rows()
+        matches = [person for person in shown if starts_name_words(text, person.name)] or shown
+        if len(matches) > 1:
+            self.table.setFocus()
+        elif matches:
+            self._tick(matches, True)
             self.search.setFocus()
             self.search.selectAll()  # the tick stays in sight until the next name is typed
         else:
@@ -145,7 +165,7 @@ class EventAttendanceDialog(ModalDialog):
 
 
 def _format_origin(person: AttendanceListRow) -> str:
-    return person.organisation_name or ("" if person.is_member else _("Guest"))
+    return person.organisation_name or (person.groups if person.is_member else _("Guest"))
 
 
 def _format_price_option(detail: EventDetail) -> str:

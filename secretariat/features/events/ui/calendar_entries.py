@@ -85,6 +85,7 @@ class YearCalendar:
     kinds: tuple[EventKindRow, ...]
     rooms: tuple[VenueRow, ...]
     groups: tuple[EventOrganiser, ...]
+    activities: Mapping[int | None, str]
 
     def get_month_entries(self, day: date) -> list[EventCalendarEntry]:
         """Return the entries that overlap the month of ``day``."""
@@ -119,6 +120,9 @@ def load_year_calendar(app: Application, year: int) -> YearCalendar:
         defaults=defaults,
         kinds=app.events.kinds(),
         rooms=app.events.venues(),
+        activities={
+            activity.activity_id: activity.name for season in seasons for activity in app.events.activities(season.year)
+        },
         groups=tuple(group for load in loaders for group in load(app)),
     )
 

@@ -31,7 +31,11 @@ from secretariat.features.events.ui.checkin_widgets import (
     TypingSuggestions,
     build_participant_menu,
 )
-from secretariat.features.events.ui.event_and_participant_columns import build_participant_columns, sort_participants
+from secretariat.features.events.ui.event_and_participant_columns import (
+    build_participant_columns,
+    build_wide_participant_columns,
+    sort_participants,
+)
 from secretariat.features.events.ui.participant_actions import ParticipantActions
 from secretariat.features.events.ui.shared import checkin_messages, event_text
 from secretariat.features.events.ui.shared.hookspecs import CHECK_IN_TOOLS
@@ -46,6 +50,8 @@ from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
 REFOCUS_DELAY_MS = 5_000
+_ONE_LINE_HEIGHT = 30
+_TWO_LINE_HEIGHT = 44
 _MIN_SUGGESTED_LETTERS = 2
 
 
@@ -80,7 +86,7 @@ class EventCheckInPanel(QWidget):
             row((self._heading, 1), *self.tools), self.field, self.typing_suggestions, self.namesake_hint, self.result
         )
         self.model = RowTableModel(build_participant_columns(self._is_over, self._format_second_line))
-        self.people = RowTableView(self.model, row_height=44, lead=12, name=_("People"))
+        self.people = RowTableView(self.model, row_height=_TWO_LINE_HEIGHT, lead=12, name=_("People"))
         self.people.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
         self.people.horizontalHeader().hide()
         self.people.setMinimumHeight(44)
@@ -115,6 +121,16 @@ class EventCheckInPanel(QWidget):
         self.people.menu_requested.connect(self._open_menu)
 
     # Display
+
+    def set_wide(self, is_wide: bool) -> None:
+        """Show the participants as a table with sortable headings, or as the side panel's short list."""
+        build_columns = build_wide_participant_columns if is_wide else build_participant_columns
+        self.model.sort_by(None)
+        self.model.set_columns(build_columns(self._is_over, self._format_second_line))
+        self.people.column_layout.set_columns(self.model.columns)
+        self.people.restore_columns()
+        self.people.horizontalHeader().setVisible(is_wide)
+        self.people.set_row_height(_ONE_LINE_HEIGHT if is_wide else _TWO_LINE_HEIGHT)
 
     def set_detail(self, detail: EventDetail) -> None:
         """Show an event's participants; the last result stays visible if the event is the same."""

@@ -14,11 +14,11 @@ from secretariat.core.roles import Permission
 from secretariat.features.events.rows import ParticipantSuggestion, RegistrationRow
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import is_participant_list
-from secretariat.features.events.ui.participant_actions import ParticipantMenuEntry
+from secretariat.features.events.ui.participant_actions import ParticipantMenuEntry, add_menu_entries
 from secretariat.ui import badge_and_gauge_painting
 from secretariat.ui.barcode_scanner import set_accepts_scans
 from secretariat.ui.icons import FieldIcon, icon
-from secretariat.ui.permissions import get_permission, restrict
+from secretariat.ui.permissions import get_permission, restrict, with_permission
 from secretariat.ui.screen_reader import announce
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -119,6 +119,9 @@ def create_checkin_menu(panel: QWidget) -> PlainMenu:
     return menu
 
 
+_DIRECT_ENTRIES = 4  # with the check-in, two submenus and « Désinscrire », the menu has eight entries
+
+
 def build_participant_menu(
     panel: QWidget,
     registration: RegistrationRow,
@@ -140,12 +143,16 @@ def build_participant_menu(
         (RegistrationState.ABSENT, _("Mark as absent")),
         (RegistrationState.REGISTERED, _("Mark as expected")),
     )
-    for state, text in marks:
-        if state is not registration.state and not (is_here and state is not RegistrationState.ABSENT):
-            menu.addAction(text, partial(mark, registration, state), needs=Permission.SECRETARIAT)
+    state_entries = (
+        (text, "usercheck", with_permission(Permission.SECRETARIAT, partial(mark, registration, state)))
+        for state, text in marks
+        if state is not registration.state and not (is_here and state is not RegistrationState.ABSENT)
+    )
+    add_menu_entries(menu, state_entries, _("State"))
     menu.addSeparator()
-    for text, _picture, call in extra_actions:
-        menu.addAction(text, call)
+    entries = list(extra_actions)
+    add_menu_entries(menu, entries[:_DIRECT_ENTRIES])
+    add_menu_entries(menu, entries[_DIRECT_ENTRIES:], _("More actions"))
     if registration.state is not RegistrationState.CANCELLED:
         menu.addSeparator()
         menu.addAction(_("Unregister"), lambda: withdraw(registration), needs=Permission.SECRETARIAT)

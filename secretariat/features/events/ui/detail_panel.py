@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import date
 
-from PySide6.QtCore import QPoint, Signal
-from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QLabel, QPushButton, QWidget
+from PySide6.QtCore import QPoint, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QResizeEvent
+from PySide6.QtWidgets import QBoxLayout, QLabel, QPushButton, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
@@ -81,6 +81,7 @@ def open_half_days(widget: QWidget, detail: EventDetail | None) -> None:
 
 
 WIDTH = 392
+_OVERVIEW_WIDTH = 320
 _COMPACT_HEIGHT = 510  # below this height, venue, prices and counts leave no space for three participants
 
 
@@ -88,6 +89,7 @@ class EventPanel(SidePanel):
     """Show one event; ``menu_requested`` carries the screen position for its action menu."""
 
     edit_requested = Signal()
+    enlarge_requested = Signal(bool)
     menu_requested = Signal(QPoint)
     attendance_sheet_requested = Signal()
 
@@ -102,11 +104,17 @@ class EventPanel(SidePanel):
             "edit", _("Edit the event"), on=self.edit_requested.emit, key="F2", needs=Permission.SECRETARIAT
         )
         self.more = icon_button("more", _("More actions"), on=self._open_more)
-        self.set_head(4, self._kind, self._state, None, self.edit, self.more)
+        self.is_enlarged = False
+        self.enlarge = icon_button("expand", _("Enlarge"), on=lambda: self.enlarge_requested.emit(True))
+        self.back = button(_("Back to the events"), "quiet", icon="back", on=lambda: self.enlarge_requested.emit(False))
+        self.back.hide()
+        self.set_head(self.back, 4, self._kind, self._state, None, self.edit, self.more, self.enlarge)
         self._title = label("", "title", wrap=True)
         self._when = label("", wrap=True)
         self._where = label("", wrap=True)
         self._where_row = wrap_layout(row(ThemedIcon("pin", "text2", 16), 2, self._where, spacing=6))
+        self._activity = label("", wrap=True)
+        self._activity_row = wrap_layout(row(ThemedIcon("people", "text2", 16), 2, self._activity, spacing=6))
         self._price = label("", wrap=True)
         self._price_row = wrap_layout(row(ThemedIcon("euro", "text2", 16), 2, self._price, spacing=6))
         self.transactions = self._build_book_link(_("Transactions"))
@@ -119,7 +127,10 @@ class EventPanel(SidePanel):
         self._build_body()
         self.check_in = EventCheckInPanel(context)
         self.check_in.field.textEdited.connect(lambda _text: self._set_expanded(False))
-        self.body.add(divider_line(), (self.check_in, 1))
+        self._rule_above_people = divider_line()
+        self._rule_beside_people = divider_line(vertical=True)
+        self._rule_beside_people.hide()
+        self.body.add(self._overview, self._rule_above_people, self._rule_beside_people, (self.check_in, 1))
         for target in (self, self.check_in.field):
             FileDropFilter(
                 target,
@@ -151,7 +162,7 @@ class EventPanel(SidePanel):
                 fact_label.sizePolicy().horizontalPolicy(), fact_label.sizePolicy().Policy.Preferred
             )
         when = row(ThemedIcon("clock", "text2", 16), 2, (self._when, 1), spacing=6)
-        facts = wrap_layout(column(self._where_row, self._price_row, self._book_row, spacing=2))
+        facts = wrap_layout(column(self._where_row, self._activity_row, self._price_row, self._book_row, spacing=2))
         identity.add(row((self._title, 1), self.details), when, self._summary, facts)
         figures = self._figures_row = row(spacing=0)
         self._figures: dict[str, tuple[QLabel, QLabel]] = {}
@@ -173,8 +184,32 @@ class EventPanel(SidePanel):
         )
         self._tick_row = wrap_layout(row((self.tick, 1), margins=(16, 0, 16, 10)))
         self._tick_row.hide()
-        self.body.add(identity, self._tick_row, rule, counts)
+        self._overview = wrap_layout(column(identity, self._tick_row, rule, counts, None, spacing=0))
         self._folding = (facts, rule, counts)
+
+    def set_enlarged(self, is_enlarged: bool) -> None:
+        """Put the participants beside the event's details, as a table for the whole page, or back below them."""
+        self.is_enlarged = is_enlarged
+        directions = QBoxLayout.Direction
+        self.body.content.setDirection(directions.LeftToRight if is_enlarged else directions.TopToBottom)
+        if is_enlarged:
+            self._overview.setFixedWidth(theme.current().px(_OVERVIEW_WIDTH))
+        else:
+            self._overview.setMinimumWidth(0)
+            self._overview.setMaximumWidth(self.maximumWidth())
+        self.back.setVisible(is_enlarged)
+        self.enlarge.setHidden(is_enlarged)
+        self._rule_beside_people.setVisible(is_enlarged)
+        self._rule_above_people.setHidden(is_enlarged)
+        self.check_in.set_wide(is_enlarged)
+        self._set_expanded(False)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Return to the side panel on Escape, rather than close an enlarged panel."""
+        if self.is_enlarged and event.key() == Qt.Key.Key_Escape:
+            self.enlarge_requested.emit(False)
+        else:
+            super().keyPressEvent(event)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Reapply the expanded or collapsed layout for the new size."""
@@ -186,7 +221,8 @@ class EventPanel(SidePanel):
 
     def _set_expanded(self, is_unfolded: bool) -> None:
         """Expand or collapse the details, which give way to the participants in a short window."""
-        self._is_unfolded, is_low = is_unfolded, self.height() < theme.current().px(_COMPACT_HEIGHT)
+        self._is_unfolded = is_unfolded
+        is_low = not self.is_enlarged and self.height() < theme.current().px(_COMPACT_HEIGHT)
         for part in self._folding:
             part.setVisible(is_unfolded or not is_low)
         self._summary.setVisible(is_low and not is_unfolded)
@@ -200,7 +236,8 @@ class EventPanel(SidePanel):
             self.scroller.verticalScrollBar().setValue(0)  # scroll back to the title
         self.detail = detail
         event = detail.row
-        self._kind.set_state(event_text.format_kind_label(event), event_text.GROUP_TONES[event.group])
+        kind = event_text.format_kind_label(event, has_families=not self._is_club)
+        self._kind.set_state(kind, event_text.GROUP_TONES[event.group])
         self._kind.setToolTip(event.kind_name)
         state = event_text.build_status_pill(event.status)
         self._state.set_state(state.text, state.tone, state.sign)
@@ -209,6 +246,8 @@ class EventPanel(SidePanel):
         where = event_text.format_venue(detail)
         self._where.setText(where)
         self._where_row.setVisible(bool(where))
+        self._activity.setText(detail.activity)
+        self._activity_row.setVisible(bool(detail.activity))
         price = event_text.format_prices(detail)
         self._price.setText(price)
         self._price_row.setVisible(bool(price))

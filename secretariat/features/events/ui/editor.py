@@ -138,6 +138,8 @@ class EventForm(FormWidget):
         if has_groups:
             self.add("body_id", _("Club or commission"), self.group, 4)
         self.add("mode", _("Attendance mode"), EnumField(EventMode, event_text.MODES), 4 if has_groups else 6)
+        self.activity = ComboField()
+        self.add("activity_id", _("For whom"), self.activity)
         first, last = (DateEdit(DateTense.COMING, today=self._today) for _field in range(2))
         self.add("starts_on", _("Start"), first, 4, required=True, check=self._check_first_day)
         self.add_time("starts", _("Start time"), span=2, missing=required_message)
@@ -159,7 +161,7 @@ class EventForm(FormWidget):
         self.add_text("postcode", _("Postcode"), span=3)
         self.add_text("city", _("Town"), span=4)
         self.add_text("link", _("Video link"), span=5)
-        self.add_section(_("For whom"))
+        self.add_section(_("Practical details"))
         self.add_text("host", _("Led by"), span=6)
         capacity_field = CountEdit(N_("Type at least one place, or leave the field empty for no limit."), max_digits=6)
         self.add("capacity", _("Places"), capacity_field, 6, help=_("Leave empty for no limit"))
@@ -320,6 +322,11 @@ class EventEditor(FormPanel):
         """Refresh the kinds, clubs and other events, even while the form is being edited."""
         self._kinds = {kind.id: kind for kind in agenda.kinds}
         self._form.set_choices(agenda, self._detail.row if self._detail else None)
+        activities = dict(agenda.activities)
+        if self._detail is not None and self._detail.activity_id is not None:
+            activities[self._detail.activity_id] = self._detail.activity
+        self._form.activity.set_options([(None, _("All the members")), *activities.items()])
+        self._form.fields["activity_id"].setVisible(bool(activities))
 
     def open_new(self, agenda: YearCalendar, day: date, body_id: int | None = None) -> None:
         """Open the form of a new event on a date, optionally for a club; a saved draft is restored."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from datetime import date
 from functools import partial
 from pathlib import Path
@@ -15,14 +15,18 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.events.commands import PostponeEvent
 from secretariat.features.events.rows import EventDetail
-from secretariat.features.events.rules import CLUB_KINDS, EventGroup, EventState, EventStatus
+from secretariat.features.events.rules import CLUB_KINDS, EventGroup, EventKind, EventMode, EventState, EventStatus
 from secretariat.features.events.ui.detail_panel import (
     can_tick_attendance,
     open_attendance,
     open_badges,
     open_half_days,
 )
-from secretariat.features.events.ui.participant_actions import ParticipantActions
+from secretariat.features.events.ui.participant_actions import (
+    ParticipantActions,
+    ParticipantMenuEntry,
+    add_menu_entries,
+)
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.features.events.ui.shared.checkin_tool import CheckInTool
 from secretariat.features.events.ui.shared.hookspecs import EventOrganiser
@@ -33,6 +37,8 @@ from secretariat.ui.list_export import ExportableList, ExtraExportFormat, export
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+
+_OVER_OR_CALLED_OFF = (EventStatus.HELD, EventStatus.CANCELLED, EventStatus.POSTPONED)
 
 
 class EventActions(QObject):
@@ -52,55 +58,68 @@ class EventActions(QObject):
 
     def build_menu(self, detail: EventDetail, edit: Callable[[], None], groups: Sequence[EventOrganiser] = ()) -> QMenu:
         """Build the menu of the actions available in an event's current state."""
-        app, event = self._app, detail.row
+        event = detail.row
         menu = PlainMenu(self._page)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-
-        keywords = {  # extra search terms for these actions
-            _("Import participants…"): _("list tickets HelloAsso Eventbrite file registrations"),
-            _("Export participants…"): _("registered Excel meals"),
-            _("Half-days and attendance…"): _("attestation of attendance half-days trainees"),
-        }
-
-        def add_action(text: str, icon_name: str, call: Callable[[], object], needs: Permission | None = None) -> None:
-            menu.addAction(icon(icon_name), text, call, needs=needs).setData(keywords.get(text))
-
-        add_action(_("Edit"), "edit", edit, Permission.SECRETARIAT)
-        add_action(_("Duplicate…"), "copy", lambda: self.repeat_requested.emit([event.id]), Permission.SECRETARIAT)
+        menu.addAction(icon("edit"), _("Edit"), edit, needs=Permission.SECRETARIAT)
+        menu.addAction(
+            icon("copy"), _("Duplicate…"), lambda: self.repeat_requested.emit([event.id]), needs=Permission.SECRETARIAT
+        )
         for group in (group for group in groups if group.id == event.body_id):
-            add_action(_("Page of “{name}”", name=group.name), "people", partial(self._context.go_to, group.route))
-        if event.state is EventState.DRAFT:
-            add_action(_("Open registrations"), "check", partial(self._run_on_event, app.events.open_event, detail))
-        elif event.state in (EventState.CANCELLED, EventState.POSTPONED):
-            add_action(_("Restore the event"), "refresh", partial(self._run_on_event, app.events.open_event, detail))
-        elif event.state is EventState.CLOSED:
-            add_action(_("Reopen registrations"), "check", partial(self._run_on_event, app.events.open_event, detail))
-        elif event.status is not EventStatus.HELD:
-            add_action(
-                _("Close registrations"), "lock", partial(self._run_on_event, app.events.close_registrations, detail)
+            menu.addAction(
+                icon("people"), _("Page of “{name}”", name=group.name), partial(self._context.go_to, group.route)
             )
-        if event.status not in (EventStatus.HELD, EventStatus.CANCELLED, EventStatus.POSTPONED):
-            add_action(_("Postpone without a date"), "pause", partial(self._postpone, detail))
         menu.addSeparator()
         if can_tick_attendance(self._context, event):
-            add_action(_("Tick who was present…"), "check", partial(open_attendance, self._page, self._context, detail))
-        for entry in self.participant_actions.iter_event_actions(detail):
-            add_action(*entry)
-        add_action(_("Badges…"), "card", lambda: open_badges(self._page, self._context, detail))
-        if event.kind not in CLUB_KINDS and (event.group is EventGroup.TRAINING or event.starts_on != event.ends_on):
-            add_action(_("Half-days and attendance…"), "grid", lambda: open_half_days(self._page, detail))
-        for tool in self._page.findChildren(CheckInTool):
-            for entry in tool.list_menu_entries():
-                add_action(*entry)
+            menu.addAction(
+                icon("check"), _("Tick who was present…"), partial(open_attendance, self._page, self._context, detail)
+            )
+        add_menu_entries(menu, self._iter_registration_entries(detail), _("Registrations"))
+        add_menu_entries(menu, self._iter_day_entries(detail), _("Day of the event"))
+        add_menu_entries(menu, self.participant_actions.iter_money_actions(detail), _("Income and expenses"))
         menu.addSeparator()
-        for entry in self.participant_actions.iter_money_actions(detail):
-            add_action(*entry)
-        menu.addSeparator()
-        if event.state is not EventState.CANCELLED:
-            add_action(_("Cancel the event"), "x", partial(self.cancel, [event.id]))
-        if not detail.registrations:
-            add_action(_("Delete the event"), "trash", partial(self._run_on_event, app.events.delete_event, detail))
+        if event.state in (EventState.CANCELLED, EventState.POSTPONED):
+            menu.addAction(
+                icon("refresh"),
+                _("Restore the event"),
+                partial(self._run_on_event, self._app.events.open_event, detail),
+            )
+        title = _("Postpone or cancel") if event.status not in _OVER_OR_CALLED_OFF else _("Cancel or delete")
+        add_menu_entries(menu, self._iter_removal_entries(detail), title)
         return menu
+
+    def _iter_registration_entries(self, detail: EventDetail) -> Iterator[ParticipantMenuEntry]:
+        events = self._app.events
+        event = detail.row
+        if event.state is EventState.DRAFT:
+            yield _("Open registrations"), "check", partial(self._run_on_event, events.open_event, detail)
+        elif event.state is EventState.CLOSED:
+            yield _("Reopen registrations"), "check", partial(self._run_on_event, events.open_event, detail)
+        elif event.status not in _OVER_OR_CALLED_OFF:
+            yield _("Close registrations"), "lock", partial(self._run_on_event, events.close_registrations, detail)
+        yield from self.participant_actions.iter_event_actions(detail)
+
+    def _iter_day_entries(self, detail: EventDetail) -> Iterator[ParticipantMenuEntry]:
+        event = detail.row
+        if event.state is EventState.CANCELLED:
+            return
+        if event.kind is not EventKind.REHEARSAL and event.mode is not EventMode.REMOTE:
+            yield _("Badges…"), "card", lambda: open_badges(self._page, self._context, detail)
+            if event.counts.taken:
+                yield _("List for the caterer…"), "printer", partial(self.participant_actions.print_for_caterer, detail)
+        if event.kind not in CLUB_KINDS and (event.group is EventGroup.TRAINING or event.starts_on != event.ends_on):
+            yield _("Half-days and attendance…"), "grid", lambda: open_half_days(self._page, detail)
+        for tool in self._page.findChildren(CheckInTool):
+            yield from tool.list_menu_entries()
+
+    def _iter_removal_entries(self, detail: EventDetail) -> Iterator[ParticipantMenuEntry]:
+        event = detail.row
+        if event.status not in _OVER_OR_CALLED_OFF:
+            yield _("Postpone without a date"), "pause", partial(self._postpone, detail)
+        if event.state is not EventState.CANCELLED:
+            yield _("Cancel the event"), "x", partial(self.cancel, [event.id])
+        if not detail.registrations:
+            yield _("Delete the event"), "trash", partial(self._run_on_event, self._app.events.delete_event, detail)
 
     def add_bulk_actions(
         self, menu: PlainMenu, entries: Sequence[EventCalendarEntry], groups: Sequence[EventOrganiser]

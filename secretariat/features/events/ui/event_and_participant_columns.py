@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from secretariat.core.i18n import _, pgettext
@@ -152,6 +153,32 @@ def build_participant_columns(is_over: Any, second_line: Any) -> tuple[TableColu
             width=84,
         ),
     )
+
+
+def build_wide_participant_columns(is_over: Any, second_line: Any) -> tuple[TableColumn, ...]:
+    """Build the columns of the participant table when it has the whole page, with one line for each person."""
+    sign, name, state = build_participant_columns(is_over, second_line)
+    return (
+        sign,
+        replace(name, kind="text", second=None, sort=last_name_sort_key, min_width=160),
+        TableColumn(
+            key="details", title=lambda: _("Registration"), text=second_line, width=280, min_width=180, stretch=2
+        ),
+        TableColumn(
+            key="answers",
+            title=lambda: _("Options and notes"),
+            text=_format_answers,
+            tip=_format_answers,
+            kind="muted",
+            min_width=120,
+            stretch=2,
+        ),
+        replace(state, align="left"),
+    )
+
+
+def _format_answers(row: RegistrationRow) -> str:
+    return " · ".join(filter(None, (row.tariff, *map(event_text.format_answer, row.options), row.note)))
 
 
 _NON_SIGNING_STATES = (RegistrationState.WAITING, RegistrationState.EXCUSED, RegistrationState.CANCELLED)

@@ -108,6 +108,7 @@ class EventsPage(Page, ScanHandler):
         self.list.remove_requested.connect(self._remove)
         self.list.menu_requested.connect(self._open_list_menu)
         self.panel.closed.connect(self._close_panel)
+        self.panel.enlarge_requested.connect(self._set_enlarged)
         self.panel.edit_requested.connect(self.edit_record)
         self.panel.menu_requested.connect(self._open_menu)
         self.panel.attendance_sheet_requested.connect(self._print_attendance)
@@ -115,6 +116,8 @@ class EventsPage(Page, ScanHandler):
     # Page interface used by the main window
 
     def show_subtab(self, key: str) -> None:
+        if key != self.subtab:
+            self._set_enlarged(False)
         super().show_subtab(key)
         showed_season = self.bar.shows_season
         self.bar.set_list_shown(key == _LIST)
@@ -124,6 +127,7 @@ class EventsPage(Page, ScanHandler):
 
     def search_field(self) -> SearchField:
         """Switch to the list view and return the field that searches the year's events."""
+        self._set_enlarged(False)
         self.show_subtab(_LIST)
         return self.bar.open_search()
 
@@ -214,8 +218,10 @@ class EventsPage(Page, ScanHandler):
         return [self.bar, self.views.focus_target, self._right]
 
     def on_escape(self) -> None:
-        """Handle Escape: close the search if it is open, otherwise the side panel or form."""
-        if self.bar.is_searching:
+        """Handle Escape: leave the first of the enlarged panel, the search, and the side panel or form."""
+        if self.panel.is_enlarged:
+            self._set_enlarged(False)
+        elif self.bar.is_searching:
             self.bar.close_search()
             self._show_entries()
         elif not self._right.isHidden():
@@ -381,7 +387,17 @@ class EventsPage(Page, ScanHandler):
     def _on_event_gone(self, _error: UserError) -> None:
         self._close_panel()
 
+    def _set_enlarged(self, is_enlarged: bool) -> None:
+        """Give the whole page to the event's panel, or show the calendar again."""
+        if is_enlarged != self.panel.is_enlarged:
+            self.bar.setHidden(is_enlarged)
+            self.panel.set_enlarged(is_enlarged)
+            self._split.set_list_hidden(is_enlarged)
+            self.panel.check_in.field.setFocus()
+
     def _show_right(self, widget: QWidget) -> None:
+        if widget is not self.panel:
+            self._set_enlarged(False)
         # Only the page shown decides how narrow the panel may be.
         (self._right.currentWidget() or widget).setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
         widget.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
@@ -390,6 +406,7 @@ class EventsPage(Page, ScanHandler):
         self._split.show_panel(panel_module.WIDTH if widget is self.panel else editor_module.WIDTH)
 
     def _close_panel(self) -> None:
+        self._set_enlarged(False)
         self._selected_event_id = None
         self._detail_query.clear()
         self.month.set_chosen("")
@@ -481,7 +498,7 @@ class EventsPage(Page, ScanHandler):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Change month on Page Up and Page Down in the month view."""
-        if event.key() in (Qt.Key.Key_PageUp, Qt.Key.Key_PageDown) and self.views.shows_month:
+        if event.key() in (Qt.Key.Key_PageUp, Qt.Key.Key_PageDown) and self.month.isVisible():
             self._move_month(-1 if event.key() == Qt.Key.Key_PageUp else 1)
             return
         super().keyPressEvent(event)

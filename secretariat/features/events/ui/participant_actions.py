@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -29,9 +29,11 @@ from secretariat.features.ledger.rows import TransactionFilter
 from secretariat.features.ledger.rules import CategoryKind, PaymentMethod
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.icons import icon
 from secretariat.ui.list_export import ExportableList
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs, with_permission
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.table_column import TableColumn
 
 
@@ -108,6 +110,19 @@ ParticipantMenuEntry = tuple[str, str, Callable[[], object]]
 """A menu entry: (text, icon name, callback)."""
 
 
+def add_menu_entries(menu: PlainMenu, entries: Iterable[ParticipantMenuEntry], title: str = "") -> None:
+    """Add entries to a menu; with a ``title``, several entries go in a submenu."""
+    keywords = {  # extra search terms for these actions
+        _("Import participants…"): _("list tickets HelloAsso Eventbrite file registrations"),
+        _("Export participants…"): _("registered Excel meals"),
+        _("Half-days and attendance…"): _("attestation of attendance half-days trainees"),
+    }
+    entries = list(entries)
+    target = menu.add_group(title) if title and len(entries) > 1 else menu
+    for text, icon_name, call in entries:
+        target.addAction(icon(icon_name), text, call).setData(keywords.get(text))
+
+
 def open_event_transactions(context: UiContext, detail: EventDetail | None, new: CategoryKind | None = None) -> None:
     """Open the book at an event's transactions, with the form of a ``new`` income or expense if given."""
     if detail is not None:
@@ -144,8 +159,6 @@ class ParticipantActions(QObject):
             yield _("Ticket types and options…"), "euro", partial(self.edit_ticket_types, detail)
         if detail.registrations:
             yield _("Export participants…"), "download", partial(self._export, detail)
-        if detail.row.counts.taken:
-            yield _("List for the caterer…"), "printer", partial(self._print_for_caterer, detail)
         if emails := [row.email for row in detail.registrations if row.email and row.state in OCCUPYING_STATES]:
             yield _("Copy the e-mail addresses"), "mail", partial(self._copy, list(dict.fromkeys(emails)))
 
@@ -261,7 +274,8 @@ class ParticipantActions(QObject):
         people = build_participant_list(detail, has_organisations=self._context.member_kind.has_organisations)
         export_list_to_file(self._context, self._owner, people)
 
-    def _print_for_caterer(self, detail: EventDetail) -> None:
+    def print_for_caterer(self, detail: EventDetail) -> None:
+        """Open the print preview of the caterer's list."""
         from secretariat.ui.list_export import preview_list_print
 
         preview_list_print(self._context, self._owner, build_caterer_list(detail))

@@ -19,15 +19,17 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
+from secretariat.features.dues.models import ActivityPrice
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.rules import CLUB_KINDS, EventKind, RegistrationState
 from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
+from secretariat.features.members.models import Activity, MemberActivity
 from secretariat.features.reports import text as reports_text
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.autocomplete import make_completer
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
-from tests.helpers.ui.events_page import Screen, clock, event, show
+from tests.helpers.ui.events_page import Screen, clock, collect_menu_actions, event, show
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 __all__ = ["clock"]  # fixture
@@ -167,3 +169,66 @@ def test_a_clubs_report_has_only_known_years_and_no_company_word(app: Applicatio
     assert not re.findall(
         "organisation|entreprise|emploi|effectif|réseau|territoire|catégorie", " ".join(texts).lower()
     )
+
+
+def test_an_event_for_one_activity_lists_its_members_and_finds_the_others(
+    qtbot: QtBot, app_theme: Theme, app: Application, hands: SimulatedUser
+) -> None:
+    player = add_person(app, "Maël Roux")
+    add_person(app, "Zoé Blanc", extra={"Équipe": "Poussines"})
+    with app.store.write("U11") as unit:
+        team = unit.add(Activity(name="U11")).id
+        unit.add(ActivityPrice(activity_id=team, year=2026, amount=Decimal(0)))
+        unit.add(MemberActivity(party_id=player, activity_id=team))
+    concert = add_concert(app, activity_id=team)
+    screen = show_event(qtbot, app_theme, app, concert)
+    screen.page.edit_record()
+    hands.type("Entraînement", into=screen.page.editor.form.fields["title"].control)
+    hands.press("Ctrl+Return")
+    screen.settle()
+    assert "Entraînement" in app.events.detail(concert).row.title
+    hands.click(screen.page.panel.tick)
+    screen.settle()
+    dialog = screen.page.findChild(EventAttendanceDialog)
+    for text, name in (("u11", "Maël Roux"), ("poussines", "Zoé Blanc"), ("yves", "Yves Briand"), ("", "Maël Roux")):
+        dialog.search.setText(text)
+        assert [person.name for person in dialog.model.shown_rows()] == [name]
+    hands.type("clermont", into=dialog.search)
+    hands.press("Return")
+    assert dialog.count.text() == "0 présent sur 1"
+    dialog.search.clear()
+    dialog.shows_all.click()
+    assert dialog.model.shown_count() == 6
+    dialog.reject()
+
+
+@pytest.mark.parametrize(("kind", "has_guests"), [(EventKind.REHEARSAL, False), (EventKind.PARTY, True)])
+def test_an_events_menu_is_short_and_a_practice_has_no_badges_or_caterer(
+    qtbot: QtBot, app_theme: Theme, app: Application, kind: EventKind, has_guests: bool
+) -> None:
+    (event_id,) = app.events.add_events_in_bulk([event(app.today, "Mardi", kind, "Paul Roy", guest_price=Decimal(5))])
+    _title, menu = show_event(qtbot, app_theme, app, event_id).page.build_current_record_menu()
+    assert sum(not action.isSeparator() for action in menu.actions()) <= 8
+    texts = " ".join(collect_menu_actions(menu))
+    assert ("Badges" in texts, "traiteur" in texts) == (has_guests, has_guests)
+
+
+@pytest.mark.parametrize(("size", "row_count"), [((1366, 680), 14), ((911, 430), 5)])
+def test_an_enlarged_event_takes_the_page_until_escape(
+    qtbot: QtBot, app_theme: Theme, app: Application, hands: SimulatedUser, size: tuple[int, int], row_count: int
+) -> None:
+    concert = add_concert(app)
+    tick_everybody(app, concert)
+    screen = show_event(qtbot, app_theme, app, concert)
+    page = screen.page
+    page.resize(*size)
+    screen.settle()
+    side_width = page.panel.width()
+    hands.click(page.panel.enlarge)
+    screen.settle()
+    people = page.panel.check_in.people
+    assert page.panel.size().toTuple() == size
+    assert people.viewport().height() // people.rowHeight(0) >= row_count
+    hands.press("Esc")
+    screen.settle()
+    assert (page.month.isVisible(), page.panel.isVisible(), page.panel.width()) == (True, True, side_width)

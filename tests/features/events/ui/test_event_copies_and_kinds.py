@@ -25,6 +25,7 @@ from secretariat.features.events.rules import EventKind, EventState
 from secretariat.ui.shell.app import make_window
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.season_sample import NOW, add_events, build_event
+from tests.helpers.ui.events_page import collect_menu_actions
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
@@ -192,7 +193,7 @@ def test_clubs_and_phones_switched_off_show_nothing_and_an_event_keeps_its_club(
         app.association.set_feature_enabled(name, False)
     hands.wait()
     page = at_event(window, hands, event_id)
-    entries = " ".join(action.text() for action in page.build_current_record_menu()[1].actions())
+    entries = " ".join(collect_menu_actions(page.build_current_record_menu()[1]))
     assert ("Club RH" in entries, "téléphones" in entries, page.panel.check_in.tools) == (False, False, [])
     assert [entry.second for entry in page.model.filtered_rows()] == [""]
     page.edit_record()

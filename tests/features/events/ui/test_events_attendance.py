@@ -145,7 +145,7 @@ def test_a_badge_is_scanned_at_the_laptop(screen: Screen, hands: SimulatedUser, 
     hands.type(app.attendance.build_badges(panel.detail.row.id).badges[0].token, into=panel.check_in.field)
     hands.press("Return")
     screen.settle()
-    assert panel.check_in.result.text.text().startswith("Zoé Aubert est")
+    assert panel.check_in.result.text.text().startswith("Zoé Aubert\u00a0: présence notée")
 
 
 def test_the_signed_sheet_is_typed_with_arrows_and_space(

@@ -90,7 +90,7 @@ def test_the_card_that_the_program_prints_checks_its_bearer_in(
     hands.click(door.field)
     (card,) = (card for card in app.cards.draft().cards if card.name == "Quai Libre")
     scan(hands, build_card_code(app.association.detail().card_key, card.number, card.valid_until))
-    assert result_text(door).startswith("Yasmine Toumi est présente / Quai Libre · pointée à 8 h 40")
+    assert result_text(door).startswith("Yasmine Toumi : présence notée / Quai Libre · arrivée à 8 h 40")
     assert door.field.text() == ""
 
 
@@ -120,10 +120,10 @@ def test_a_card_that_is_not_on_the_list_never_opens_a_menu_that_the_next_one_wou
         result_text(door) == "Personne n’est inscrit au nom d’Abeille IA / Appuyez sur Entrée pour choisir la personne."
     )
     scan(hands, build_card_code(key, "0042", date(2027, 12, 31)))
-    assert result_text(door).startswith("Yasmine Toumi est présente")
+    assert result_text(door).startswith("Yasmine Toumi : présence notée")
     scan(hands, build_card_code(key, "0043-01", date(2027, 12, 31)))
     hands.click(door.result.next)
-    assert result_text(door).startswith("Hugo Delmas est présente")
+    assert result_text(door).startswith("Hugo Delmas : présence notée")
     assert not [menu for menu in door.findChildren(QMenu) if menu.isVisible()]
 
 
@@ -151,7 +151,7 @@ def test_a_member_number_is_no_guest(screen: Screen, hands: SimulatedUser) -> No
     door = screen.page.panel.check_in
     hands.click(door.field)
     scan(hands, "42")
-    assert result_text(door).startswith("Yasmine Toumi est présente")
+    assert result_text(door).startswith("Yasmine Toumi : présence notée")
     scan(hands, "33")
     assert result_text(door).startswith("Aucun adhérent n’a le numéro « 33 »")
 
@@ -246,7 +246,7 @@ def test_who_is_noted_afterwards_was_there(screen: Screen, hands: SimulatedUser,
     door = screen.page.panel.check_in
     hands.click(door.field)
     scan(hands, "toumi")
-    assert result_text(door) == "Yasmine Toumi était présente / Quai Libre"
+    assert result_text(door) == "Yasmine Toumi : présence notée / Quai Libre"
 
 
 def test_a_mistyped_name_is_offered_after_the_guest(screen: Screen, hands: SimulatedUser) -> None:
@@ -271,13 +271,13 @@ def test_entree_takes_nobody_who_was_offered_for_the_name_before(
     scan(hands, first)
     assert [menu for menu in door.findChildren(QMenu) if menu.isVisible()]
     scan(hands, "toumi")
-    assert result_text(door).startswith("Yasmine Toumi est présente")
+    assert result_text(door).startswith("Yasmine Toumi : présence notée")
     assert screen.page.panel.detail is not None
     assert len(screen.page.panel.detail.registrations) == 1
     scan(hands, "abeille")
     scan(hands, " caron")
     hands.press("Return")
-    assert result_text(door).startswith("Léa Caron est présente"), "after a space the same name goes on"
+    assert result_text(door).startswith("Léa Caron : présence notée"), "after a space the same name goes on"
 
 
 def test_somebody_else_may_bear_the_name_of_who_is_here(screen: Screen, hands: SimulatedUser) -> None:

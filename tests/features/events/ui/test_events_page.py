@@ -19,7 +19,7 @@ from secretariat.db.store import Store
 from secretariat.features.events.rules import EventKind, EventState, EventStatus, RegistrationState
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.ui.theme import Theme
-from tests.helpers.ui.events_page import PARIS, Screen, event, show
+from tests.helpers.ui.events_page import PARIS, Screen, collect_menu_actions, event, show
 from tests.helpers.ui.events_page import app as app
 from tests.helpers.ui.events_page import clock as clock
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
@@ -285,7 +285,7 @@ def test_a_unique_name_is_checked_in_by_enter(screen: Screen, qtbot: QtBot) -> N
     qtbot.keyClicks(door.field, "toumi")
     qtbot.keyClick(door.field, Qt.Key.Key_Return)
     screen.settle()
-    assert door.result.text.text() == "Yasmine Toumi est présent"
+    assert door.result.text.text() == "Yasmine Toumi\u00a0: présence notée"
     assert "8\u00a0h\u00a040" in door.result.detail.text()
     assert door.field.text() == ""
     detail = screen.page.panel.detail
@@ -338,7 +338,7 @@ def test_two_people_who_answer_are_offered(screen: Screen, qtbot: QtBot) -> None
     menu.actions()[1].trigger()
     menu.close()
     screen.settle()
-    assert door.result.text.text() == "Hugo Perrin est présent"
+    assert door.result.text.text() == "Hugo Perrin\u00a0: présence notée"
 
 
 def test_a_name_that_nobody_has_says_what_entree_does(screen: Screen, qtbot: QtBot) -> None:
@@ -418,16 +418,15 @@ def test_the_menu_offers_what_makes_sense(screen: Screen) -> None:
     page = screen.page
     detail = page.panel.detail
     assert detail is not None
-    texts = [
-        action.text() for action in page.record_actions.build_menu(detail, page.edit_record).actions() if action.text()
-    ]
+    texts = list(collect_menu_actions(page.record_actions.build_menu(detail, page.edit_record)))
     assert "Supprimer l’événement" not in texts, "it has registrations"
-    assert texts[:3] == ["Modifier", "Dupliquer…", "Fermer les inscriptions"]
+    assert texts[:4] == ["Modifier", "Dupliquer…", "Cocher les présents…", "Inscriptions"]
+    assert "Fermer les inscriptions" in texts
     page.show_record(3)
     screen.settle()
     assert page.panel.detail is not None
     menu = page.record_actions.build_menu(page.panel.detail, page.edit_record)
-    next(action for action in menu.actions() if action.text() == "Supprimer l’événement").trigger()
+    collect_menu_actions(menu)["Supprimer l’événement"].trigger()
     screen.settle()
     assert page.bar.chips.chip("").text() == "Tous 5"
 
@@ -481,7 +480,7 @@ def test_the_people_of_an_event_are_exported_as_a_table(screen: Screen, tmp_path
     detail = screen.page.panel.detail
     assert detail is not None
     menu = screen.page.record_actions.build_menu(detail, screen.page.edit_record)
-    next(action for action in menu.actions() if action.text() == "Exporter les participants…").trigger()
+    collect_menu_actions(menu)["Exporter les participants…"].trigger()
     screen.settle()
     headers, *lines = target.read_text("utf-8-sig").splitlines()
     assert headers == "Nom;Organisme;Numéro d’adhérent;E-mail;Prix à payer;Notes;État;Mode d’inscription"
@@ -518,7 +517,7 @@ def test_a_meeting_shares_the_month_and_opens_on_its_own_tab(screen: Screen, app
     screen.settle()
     (entry,) = screen.page.month.entries_on(date(2027, 6, 17))
     assert (entry.title, entry.tone, entry.hour) == ("AG ordinaire", "accent", "18\u00a0h\u00a030")
-    assert screen.page.bar.chips.chip("body").text() == "Instances 2"
+    assert screen.page.bar.chips.chip("body").text() == "Réunions 2"
     went: list[Route] = []
     screen.context.go_to = went.append
     screen.page.month.entry_chosen.emit(entry.id)

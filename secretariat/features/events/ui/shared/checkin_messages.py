@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, ngettext
 from secretariat.features.events.rows import (
     EventCardHolder,
     EventCheckInResult,
@@ -28,18 +28,13 @@ class CheckInMessage(NamedTuple):
 def build_arrival_message(check_in: EventCheckInResult) -> CheckInMessage:
     """Build the message for a check-in, with the arrival time unless it was recorded after the event."""
     where = event_text.format_affiliation(check_in.organisation_name, is_member=check_in.is_member)
+    text = _("{name}: attendance recorded", name=check_in.name)
     if check_in.arrived_at is None:
-        text = pgettext("she", "{name} was here") if check_in.is_feminine else pgettext("he", "{name} was here")
-        return CheckInMessage("ok", text.format(name=check_in.name), where)
-    text = pgettext("she", "{name} is here") if check_in.is_feminine else pgettext("he", "{name} is here")
-    time_template = (
-        pgettext("she", "checked in at {time}") if check_in.is_feminine else pgettext("he", "checked in at {time}")
-    )
-    time = locale_formatting.format_time(check_in.arrived_at.time())
+        return CheckInMessage("ok", text, where)
     if check_in.had_waited:
-        waited = _("This person was on the waiting list. Click “Undo” if there is no room.")
-        return CheckInMessage("warn", text.format(name=check_in.name), waited)
-    return CheckInMessage("ok", text.format(name=check_in.name), f"{where} · {time_template.format(time=time)}")
+        return CheckInMessage("warn", text, _("This person was on the waiting list. Click “Undo” if there is no room."))
+    arrival = _("checked in at {time}", time=locale_formatting.format_time(check_in.arrived_at.time()))
+    return CheckInMessage("ok", text, f"{where} · {arrival}")
 
 
 def add_amount_due(message: CheckInMessage, check_in: EventCheckInResult, currency: str) -> CheckInMessage:

@@ -39,10 +39,10 @@ GROUP_TONES: dict[str, str] = {
 }
 
 
-def format_kind_label(row: EventRow) -> str:
+def format_kind_label(row: EventRow, *, has_families: bool) -> str:
     """Return an event's pill text: a club's kind, a custom kind if short enough, otherwise its family."""
     is_named = row.kind in CLUB_KINDS or (row.kind_id is not None and len(row.kind_name) <= _MAX_PILL_LENGTH)
-    return row.kind_name if is_named else format_group_label(row.group)
+    return row.kind_name if is_named or not has_families else format_group_label(row.group)
 
 
 def format_group_label(group: str) -> str:

@@ -41,12 +41,13 @@ def build_meeting_entry(row: MeetingRow, zone: str) -> EventCalendarEntry:
     if row.starts is not None and row.ends is not None and row.ends > row.starts:
         ends_at = datetime.combine(row.held_on, row.ends, tzinfo=ZoneInfo(zone))
     group = event_text.ASSEMBLY if row.kind in ASSEMBLIES else EventGroup.BODY
+    lacks_agenda = not row.agenda_count and row.state is MeetingState.DRAFT and not row.is_past
     return EventCalendarEntry(
         id=f"meeting:{row.id}",
         record_id=row.id,
         route=MeetingRoute(row.id),
         title=row.title,
-        second="" if row.agenda_count else _("Agenda to complete"),
+        second=_("Agenda to complete") if lacks_agenda else "",
         place=row.place or (_("Video conference") if row.has_video else ""),
         group=group,
         kind=event_text.format_group_label(group),

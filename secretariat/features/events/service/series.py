@@ -1,0 +1,79 @@
+"""Extend a change of one event to the following dates of its series (decision 054)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.features.events.commands import EventFields
+from secretariat.features.events.models import Event
+from secretariat.features.events.rules import EventState, local_time_to_utc
+
+
+def choose_following_events(session: Session, event: Event, title: str, *, after: datetime) -> list[Event]:
+    """Ask whether an action also applies to the later dates of an event's series, and return them if it does.
+
+    Dates that were called off are left alone. Nothing is asked if there is no other.
+    """
+    query = select(Event).where(
+        Event.series_uid == event.series_uid,
+        Event.id != event.id,
+        Event.starts_at > after,
+        Event.state.not_in((EventState.CANCELLED, EventState.POSTPONED)),
+    )
+    following = list(session.scalars(query.order_by(Event.starts_at))) if event.series_uid else []
+    if not following:
+        return []
+    text = ngettext(
+        "{count} other session follows, on {last}.",
+        "{count} other sessions follow, until {last}.",
+        len(following),
+        last=format_short_date(following[-1].starts_at.astimezone(ZoneInfo(event.time_zone)).date()),
+    )
+    question = ActionQuestion(
+        title=title, text=text, proposed=_("This session only"), alternative=_("This session and the following")
+    )
+    return following if chooses_alternative(question) else []
+
+
+def extend_edit_to_series(session: Session, event: Event, before: Mapping[str, Any]) -> list[Event]:
+    """Offer to repeat an edit on the following dates, and return the events changed.
+
+    ``before`` holds the event's former column values. Only what differs is copied, so a date keeps its own theme.
+    """
+    changed = {name for name, value in Event.column_values(event).items() if value != before[name]}
+    fields = changed & EventFields.__dataclass_fields__.keys()
+    if fields & {"kind", "kind_id"}:  # together they name one kind
+        fields |= {"kind", "kind_id"}
+    if not fields and changed.isdisjoint(("starts_at", "ends_at")):
+        return []
+    title = _("Change the following sessions too?")
+    following = choose_following_events(session, event, title, after=before["starts_at"])
+    for later in following:
+        for name in fields:
+            setattr(later, name, getattr(event, name))
+        _reschedule(later, event, before)
+    return following
+
+
+def _reschedule(later: Event, edited: Event, before: Mapping[str, Any]) -> None:
+    """Move an event by as many days as the edited one, and give it the same local hours if these changed."""
+    zone = ZoneInfo(edited.time_zone)
+    starts = edited.starts_at.astimezone(zone)
+    ends = edited.ends_at.astimezone(zone)
+    former_start = before["starts_at"].astimezone(zone)
+    shift = starts.date() - former_start.date()
+    day = later.starts_at.astimezone(zone).date() + shift
+    if starts == former_start + shift and ends == before["ends_at"].astimezone(zone) + shift:
+        starts = later.starts_at.astimezone(zone)
+        ends = later.ends_at.astimezone(zone)
+    later.starts_at = local_time_to_utc(day, starts.time(), edited.time_zone)
+    later.ends_at = local_time_to_utc(day + (ends.date() - starts.date()), ends.time(), edited.time_zone)
