@@ -13,6 +13,7 @@ from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels, pgettex
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.rules import Territory
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.members.rules import Gender, infer_gender
 
 M = TypeVar("M", bound=Any)
@@ -90,6 +91,17 @@ _OFFICE_PATTERNS = (
     (MandateFunction.SECRETARY, r"secretaire|secretary"),
     (MandateFunction.MEMBER, r"membre du bureau|assesseure?"),
 )
+
+
+def compute_precedence(function: MandateFunction, title: str) -> tuple[int, float]:
+    """Return a sort key that puts « 1re vice-présidente » before « 2e », and unnumbered titles last."""
+    rank = re.match(r"[0-9]{1,2}", title)
+    return PROTOCOL_ORDER[function], int(rank[0]) if rank else float("inf")
+
+
+def find_dated_committees(mandates: Iterable[M]) -> set[int]:
+    """Return the ids of the committees that have a history. In the others, a new member has sat since always."""
+    return {mandate.body_id for mandate in mandates if mandate.starts_on != SINCE_ALWAYS or mandate.ended_on}
 
 
 def guess_office(text: str) -> MandateFunction | None:

@@ -34,7 +34,7 @@ from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.features.ledger.models import Invoice, Transaction
 from secretariat.features.mail.models import Message, MessageFile
 from secretariat.features.meetings.voting.models import OnlineVote
-from secretariat.features.members.models import Erasure, Household, HouseholdMember, Membership, Party
+from secretariat.features.members.models import Contact, Erasure, Household, HouseholdMember, Membership, Party
 from secretariat.features.members.rules import State
 from secretariat.features.privacy.models import DataRequest
 from secretariat.features.privacy.queries.data_subjects import load_selected_subjects
@@ -58,7 +58,7 @@ from secretariat.features.privacy.queries.rows_mentioning_people import (
     get_data_spec,
     load_rows_by_column,
 )
-from secretariat.features.privacy.rows import DataSubjectRow, ErasurePlan
+from secretariat.features.privacy.rows import STILL_A_CONTACT, DataSubjectRow, ErasurePlan
 from secretariat.features.privacy.rules import format_pseudonym
 from secretariat.features.privacy.rules.pii_matching_and_redaction import TraceMatcher, collect_strings
 from secretariat.formats.table_types import UnreadableFileError
@@ -351,13 +351,24 @@ class ErasureBlockedError(UserError):
     """Raised when the association still has dealings with a person to be anonymised."""
 
 
+def _list_blocking_contacts(scan: PersonalDataScan, obstacles: Collection[str]) -> tuple[int, ...]:
+    """List the ids of the people's current contacts, or none if there are other obstacles too."""
+    reasons = (reason for person in scan.people for reason in (person.obstacle, *person.other_obstacles) if reason)
+    if set(obstacles) != {_(message, **values) for message, values in reasons if message == STILL_A_CONTACT}:
+        return ()
+    contacts = scan.rows[Contact.__tablename__]
+    return tuple(id_ for id_, contact in contacts.items() if (contact["until"] or date.max) >= scan.today)
+
+
 def preview_erasure(session: Session, person_ids: Collection[int], today: date, progress: Progress) -> ErasurePlan:
     """Build the erasure plan; if there are obstacles, return only those, without searching files."""
     scan = PersonalDataScan(
         session, load_selected_subjects(session, person_ids, today), today, progress, keeping_names=True
     )
     if blockers := tuple(iter_erasure_obstacles(scan)):
-        return ErasurePlan(people=tuple(scan.people), obstacles=blockers)
+        return ErasurePlan(
+            people=tuple(scan.people), obstacles=blockers, contact_ids=_list_blocking_contacts(scan, blockers)
+        )
     return build_erasure_plan(scan, find_file_mentions(scan, _extract_text, progress))
 
 

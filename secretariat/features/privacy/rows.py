@@ -7,13 +7,15 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from secretariat.core.i18n import Reason, _
+from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.text_normalization import search_key
 from secretariat.features.members.rows import ConsentRow
 from secretariat.features.privacy.rules import DataSubjectRight, RetentionCategory, compute_answer_deadline
 
 if TYPE_CHECKING:
     from secretariat.features.privacy.rules.pii_matching_and_redaction import TraceMatcher
+
+STILL_A_CONTACT = N_("{name} is still a contact of {firm}: remove this contact from its record first.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -114,6 +116,7 @@ class ErasurePlan:
 
     people: tuple[DataSubjectRow, ...]
     obstacles: tuple[str, ...] = ()
+    contact_ids: tuple[int, ...] = ()  # the contacts to remove, if nothing else prevents the erasure
     erased: Mapping[str, int] = field(default_factory=dict)
     mention_count: int = 0
     by_law: tuple[str, ...] = ()

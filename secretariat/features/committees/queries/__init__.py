@@ -18,6 +18,7 @@ from secretariat.features.committees.rules import (
     PROTOCOL_ORDER,
     CommitteeKind,
     MandateFunction,
+    compute_precedence,
     do_periods_overlap,
     format_mandate_title,
     get_mandate_end,
@@ -65,7 +66,7 @@ def load_mandate_rows(session: Session, on: date, body_id: int | None = None) ->
             query
         )
     ]
-    rows.sort(key=lambda row: (not row.is_sitting, PROTOCOL_ORDER[row.function], row.sort_key, row.id))
+    rows.sort(key=lambda row: (not row.is_sitting, compute_precedence(row.function, row.title), row.sort_key, row.id))
     return tuple(rows)
 
 

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import N_
-from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_statute_rows
 from secretariat.features.association.rules import MeetingKind, Statutes, resolve_statutes
@@ -143,15 +143,11 @@ def _check_end_dates(
                 values={"name": mandate.person, "date": format_short_date(end)},
                 mandate_id=mandate.id,
             )
+    endless = []
     for mandate in seats:
         if mandate.last_on is None and body.term_months is not None:
             if mandate.origin is not MandateOrigin.BY_RIGHT and mandate.starts_on != SINCE_ALWAYS:
-                yield CommitteeWarning(
-                    kind=CommitteeWarningKind.NO_END,
-                    message=N_("{name}: the mandate has no planned end."),
-                    values={"name": mandate.person},
-                    mandate_id=mandate.id,
-                )
+                endless.append(mandate)
         elif mandate.last_on is not None and assembly_on is not None and mandate.last_on < assembly_on:
             yield CommitteeWarning(
                 kind=CommitteeWarningKind.BEFORE_ASSEMBLY,
@@ -163,6 +159,13 @@ def _check_end_dates(
                 },
                 mandate_id=mandate.id,
             )
+    if endless:
+        yield CommitteeWarning(
+            kind=CommitteeWarningKind.NO_END,
+            message=N_("No end of mandate is planned for {names}."),
+            values={"names": format_list([mandate.person for mandate in endless])},
+            mandate_id=endless[0].id,
+        )
 
 
 def _check_holders(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from datetime import date, timedelta
 
@@ -25,6 +24,7 @@ from secretariat.features.committees.rules import (
     MandateFunction,
     SignaturePower,
     compute_declaration_deadline,
+    compute_precedence,
 )
 from secretariat.features.members.models import Party
 
@@ -166,14 +166,11 @@ def _build_officer_rows(session: Session, mandates: Iterable[MandateRow], on: da
         person_mandates.sort(
             key=lambda mandate: (PROTOCOL_ORDER[mandate.function], mandate.body_kind is CommitteeKind.BOARD)
         )
-    order = sorted(held, key=lambda id_: (*_precedence(held[id_][0]), people[id_].sort_key, id_))
+    order = sorted(
+        held,
+        key=lambda id_: (*compute_precedence(held[id_][0].function, held[id_][0].title), people[id_].sort_key, id_),
+    )
     return tuple(_build_officer_row(people[person_id], held[person_id]) for person_id in order)
-
-
-def _precedence(mandate: MandateRow) -> tuple[int, float]:
-    """Return a sort key that puts « 1re vice-présidente » before « 2e », and unnumbered titles last."""
-    rank = re.match(r"[0-9]{1,2}", mandate.title)
-    return PROTOCOL_ORDER[mandate.function], int(rank[0]) if rank else float("inf")
 
 
 def _build_officer_row(person: Party, mandates: list[MandateRow]) -> OfficerRow:

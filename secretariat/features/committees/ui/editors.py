@@ -24,6 +24,7 @@ from secretariat.features.committees.rules import (
     MandateFunction,
     MandateOrigin,
     SignaturePower,
+    find_dated_committees,
     format_mandate_title,
 )
 from secretariat.features.committees.ui.shared.person_choices import (
@@ -96,9 +97,7 @@ class MandateEditor(FormPanel):
     ) -> None:
         """Open the form for a mandate or, if ``mandate`` is None, for a new one in the committee ``body_id``."""
         self._mandate, self._today = mandate, today
-        self._dated_body_ids = {
-            other.body_id for other in mandates if other.starts_on != SINCE_ALWAYS or other.ended_on
-        }
+        self._dated_body_ids = find_dated_committees(mandates)
         self._kinds = {body.id: body.kind for body in committees}
         self.body.set_options([(body.id, body.name) for body in committees])
         self.person.set_choices(map(describe_person, people))

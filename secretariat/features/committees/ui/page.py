@@ -87,6 +87,7 @@ class CommitteeOverviewPage(QWidget):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
+        self._unfolded_ids: set[int] = set()  # of the committees whose warnings are shown
         self._cards = Panel("window", margins=(0, 0, 8, 0), spacing=12)
         self.setLayout(column(ScrollColumn(self._cards), spacing=0))
 
@@ -161,7 +162,7 @@ class CommitteeOverviewPage(QWidget):
             )
         changed_on = done.changed_on if done is not None else today
         print_list = button(_("List of officers"), "link", on=lambda: self.list_requested.emit(changed_on))
-        return wrap_layout(row(label(text, "muted", wrap=True), print_list, None))
+        return wrap_layout(row((label(text, "muted", wrap=True), 1), print_list))
 
     def _build_committee_card(self, detail: CommitteeDetail, shown_ids: set[int]) -> CardPanel:
         body = detail.body
@@ -184,10 +185,6 @@ class CommitteeOverviewPage(QWidget):
         card.add(
             row(label(body.name, "sub"), Pill(seats_text, "warn" if is_short else "neutral", small=True), None, edit)
         )
-        for warning in detail.warnings:
-            card.add(self._build_warning(warning))
-        if body.kind in GOVERNING_KINDS and detail.to_fill_count:
-            card.add(label(_format_seats_to_fill(detail), "small", wrap=True))
         seats = [seat for seat in detail.seats if seat.person_id not in shown_ids]
         if len(seats) < count:
             card.add(label(_("The officers sit on the board"), "muted"))
@@ -195,7 +192,22 @@ class CommitteeOverviewPage(QWidget):
             card.add(self._build_seats_grid(seats))
         elif not count:
             card.add(label(_("No members in this committee yet"), "muted"))
+        if body.kind in GOVERNING_KINDS and detail.to_fill_count:
+            card.add(label(_format_seats_to_fill(detail), "small", wrap=True))
+        if detail.warnings:
+            self._add_folded_warnings(card, detail)
         return card
+
+    def _add_folded_warnings(self, card: CardPanel, detail: CommitteeDetail) -> None:
+        warnings = wrap_layout(column(*map(self._build_warning, detail.warnings), spacing=6))
+
+        def toggle() -> None:
+            self._unfolded_ids ^= {detail.body.id}
+            warnings.setVisible(detail.body.id in self._unfolded_ids)
+
+        text = ngettext("{count} point to check", "{count} points to check", len(detail.warnings))
+        card.add(row(button(text, "link", icon="alert", compact=True, on=toggle), None), warnings)
+        warnings.setVisible(detail.body.id in self._unfolded_ids)
 
     def _build_warning(self, warning: CommitteeWarning) -> QWidget:
         action, name = (

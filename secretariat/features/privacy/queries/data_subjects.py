@@ -40,7 +40,7 @@ from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.features.privacy.models import RetentionExtension
 from secretariat.features.privacy.queries import load_retention_years
 from secretariat.features.privacy.queries.rows_mentioning_people import PERSONAL_DATA_SPECS
-from secretariat.features.privacy.rows import DataSubjectRow
+from secretariat.features.privacy.rows import STILL_A_CONTACT, DataSubjectRow
 from secretariat.features.privacy.rules import DEBT_YEARS, VOUCHER_YEARS, RetentionCategory, years_after
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE
 
@@ -202,8 +202,7 @@ class _DataSubjectLoader:
             elif firm.state in ENDED:
                 person.add_past_role(RetentionCategory.CONTACT, firm.left_on or firm.state_since)
             else:
-                message = N_("{name} is still a contact of {firm}: remove this contact from its record first.")
-                person.add_active_role(N_("Contact"), message, firm=name)
+                person.add_active_role(N_("Contact"), STILL_A_CONTACT, firm=name)
 
     def _collect_relatives(self) -> None:
         """Keep a guardian or a housemate as long as the member for whose sake they are known."""

@@ -28,7 +28,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.kit.settings_section import FormSection
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.basic_controls import button, column, label, show_added_widgets, wrap_layout
+from secretariat.ui.widgets.basic_controls import button, clear_layout, column, label, show_added_widgets, wrap_layout
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
@@ -71,7 +71,28 @@ class ErasureDialog(ModalDialog):
         self.cancel = self.add_button(_("Cancel"), on=self.reject, is_default=True)
         self.erase = self.add_button(_("Erase permanently"), "danger", icon="trash", on=self._erase)
         self.erase.setEnabled(False)
+        # Away from « Effacer définitivement », which a second click would otherwise reach.
+        self.remove_contacts = button(_("Remove and anonymise…"), on=self._remove_contacts)
+        self.body.insertWidget(1, self.remove_contacts, 0, Qt.AlignmentFlag.AlignLeft)
+        self.remove_contacts.hide()
+        self._contact_ids: Sequence[int] = ()
         self.cancel.setFocus()
+        self._load_plan()
+
+    def _remove_contacts(self) -> None:
+        """Take the people off their organisations' records, which can be undone, then show what would be erased."""
+        members = self._context.opened.members
+
+        def remove(_progress: Progress) -> None:
+            for contact_id in self._contact_ids:
+                members.remove_contact(contact_id)
+
+        self.cancel.setFocus()
+        self.remove_contacts.hide()
+        act(self._context, remove, on_done=lambda _result: self._load_plan(), on_refused=self._show_error, owner=self)
+
+    def _load_plan(self) -> None:
+        context = self._context
         app = context.opened
 
         def load_plan(progress: Progress) -> tuple[ErasurePlan, list[date]]:
@@ -82,10 +103,13 @@ class ErasureDialog(ModalDialog):
 
     def _show_plan(self, result: tuple[ErasurePlan, list[date]]) -> None:
         plan, backups = result
+        clear_layout(self.plan_panel.content)
+        self._contact_ids = plan.contact_ids
+        self.remove_contacts.setVisible(bool(plan.contact_ids))
+        self.erase.setVisible(not plan.obstacles)
         if plan.obstacles:
             self.strip.set_result("warn", _("Anonymising is not possible yet"))
             self.plan_panel.add(*(label(obstacle, wrap=True) for obstacle in plan.obstacles), None)
-            self.erase.hide()
             self.cancel.setText(_("Close"))
         else:
             reminder = (

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -16,6 +16,7 @@ from secretariat.core.roles import Permission
 from secretariat.core.routes import EventRoute, NewEventRoute
 from secretariat.features.committees.rows import CommitteeRow, CommitteeWarning
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
+from secretariat.features.committees.ui.shared.person_choices import build_person_picker
 from secretariat.features.events.rules import EventStatus
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry
 from secretariat.features.meetings.decisions.rows import DecisionRow
@@ -25,16 +26,16 @@ from secretariat.features.meetings.ui.shared.decision_columns import build_decis
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.permissions import needs
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import button, column, make_stack, row, with_accessible_name, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
+from secretariat.ui.widgets.text_list import TextList
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -126,21 +127,27 @@ class ClubPage(QWidget):
     ``committee_requested`` carries None for a new committee.
     """
 
-    person_requested = Signal(int)
     mandate_requested = Signal(int)
     committee_requested = Signal(object)
 
     def __init__(self, context: UiContext) -> None:
         super().__init__()
         self._context = context
+        self._is_editor_open = False
+        self._is_showing = False
         self._group = ClubPageData(groups=(), now=context.opened.clock.now())
         self._live = LiveQuery(self, context, partial(load_club_page_data, body_id=None), self._show)
-        self.choice = with_accessible_name(ComboField(), _("Club or commission"), min_width=200)
+        self.choice = with_accessible_name(TextList(), _("Club or commission"), width=220)
+        self.choice.setWordWrap(True)
+        self.choice.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.person = with_accessible_name(build_person_picker(), _("Add a participant"))
+        self.person.setPlaceholderText(_("To add a person, type a name and press Enter"))
+        restrict(Permission.SECRETARIAT, self.person)
         self.about = ElidedLabel("", "small")
         self.edit = button(
             _("Committee settings"),
             "link",
-            on=lambda: self.committee_requested.emit(self.choice.value()),
+            on=lambda: self.committee_requested.emit(self.body_id),
             needs=Permission.SECRETARIAT,
         )
         self.parts = ChipBar()
@@ -150,7 +157,7 @@ class ClubPage(QWidget):
             (DECISIONS, _("Decisions")),
         ):
             self.parts.add_state(key, text)
-        self.add = button("", icon="plus", compact=True, on=self._add)
+        self.add = button(_("New event"), icon="plus", compact=True, on=self._add_event)
         self.tables = {
             PEOPLE: RowTableView(
                 RowTableModel(self._people_columns(), group=_get_participant_group), row_height=46, name=_("People")
@@ -162,15 +169,31 @@ class ClubPage(QWidget):
         }
         self._empty = EmptyState("people", "")
         self._stack = make_stack(*self.tables.values(), make_centred_panel(self._empty))
-        self._head = wrap_layout(column(row(self.choice, (self.about, 1), self.edit), row(self.parts, None, self.add)))
+        self._head = wrap_layout(column(row((self.about, 1), self.edit), row(self.parts, None, self.add), self.person))
         self.warnings = ResultStrip("warn", "")
-        self.setLayout(column(self._head, self.warnings, (wrap_in_card(self._stack), 1)))
-        self.choice.activated.connect(lambda _index: self.select_club(self.choice.value()))
+        details = column(self._head, (wrap_in_card(self._stack), 1), self.warnings)
+        self.setLayout(row(self.choice, (details, 1), spacing=16))
+        self.choice.selectionModel().currentChanged.connect(self._on_club_chosen)
         self.parts.chosen.connect(self._show_part)
         for signal in (self.tables[PEOPLE].activated_row, self.tables[PEOPLE].edit_requested):
             signal.connect(self._open_person)
         self.tables[DATES].activated_row.connect(self._open_date)
         self.tables[DECISIONS].activated_row.connect(self._open_decision)
+
+    @property
+    def body_id(self) -> int | None:
+        """Return the id of the selected club or commission, if any."""
+        position = self.choice.currentRow()
+        return self._group.groups[position].id if position >= 0 else None
+
+    def set_editor_open(self, is_open: bool) -> None:
+        """Give the place of the list of commissions to an editor, or take it back."""
+        self._is_editor_open = is_open
+        self.choice.setVisible(bool(self._group.groups) and not is_open)
+
+    def _on_club_chosen(self) -> None:
+        if not self._is_showing:
+            self.select_club(self.body_id)
 
     def select_club(self, body_id: int | None) -> None:
         """Show another club or commission; None keeps the current one."""
@@ -190,12 +213,15 @@ class ClubPage(QWidget):
         self._group, body = group, group.body
         self._head.setVisible(body is not None)
         self.warnings.set_result("warn", " ".join(_(warning.message, **warning.values) for warning in group.warnings))
-        self.choice.set_options([(committee.id, committee.name) for committee in group.groups])
+        self._is_showing = True
+        self.choice.set_texts([committee.name for committee in group.groups])
+        self.choice.setCurrentRow(group.groups.index(body) if body else -1)
+        self._is_showing = False
+        self.set_editor_open(self._is_editor_open)
         for key, rows in ((PEOPLE, group.people), (DATES, group.dates), (DECISIONS, group.decisions)):
             self.tables[key].rows_model().replace(rows)
             self.parts.set_counts({key: len(rows)})
         if body is not None:
-            self.choice.set_value(body.id)
             self.parts.set_counts({PEOPLE: sum(person.mandate_id is not None for person in group.people)})
             coming = next(
                 (entry for entry in group.dates if entry.ends_at > group.now and not entry.is_cancelled), None
@@ -208,8 +234,8 @@ class ClubPage(QWidget):
 
     def _show_part(self, _key: str = "") -> None:
         key = self.parts.current()
-        self.add.setText(_("Add a participant") if key == PEOPLE else _("New event"))
-        self.add.setVisible(key != DECISIONS)
+        self.person.setVisible(key == PEOPLE)
+        self.add.setVisible(key == DATES)
         empty = {
             PEOPLE: (_("No members in this committee yet"), _("People who attend its events will also be shown here.")),
             DATES: (
@@ -225,11 +251,8 @@ class ClubPage(QWidget):
         self._stack.setCurrentIndex(self._stack.indexOf(table) if table.rows_model().rows else len(self.tables))
 
     @needs(Permission.SECRETARIAT)
-    def _add(self) -> None:
-        if self.parts.current() == PEOPLE:
-            self.person_requested.emit(self.choice.value())
-        else:
-            self._context.go_to(NewEventRoute(self.choice.value()))
+    def _add_event(self) -> None:
+        self._context.go_to(NewEventRoute(self.body_id))
 
     def _open_person(self, person: ClubParticipant) -> None:
         if person.mandate_id is not None:

@@ -11,9 +11,12 @@ from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteeRoute, Route
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
+from secretariat.features.committees.commands import SaveMandate
 from secretariat.features.committees.rows import CommitteeRow
-from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.committees.ui.shared.mandates_page import MANDATES, MandatesPage
+from secretariat.features.committees.rules import CommitteeKind, find_dated_committees
+from secretariat.features.committees.ui.shared.mandates_page import MANDATES, MandatesData, MandatesPage
+from secretariat.features.committees.ui.shared.person_choices import describe_person
 from secretariat.features.events.rows import EventRow
 from secretariat.features.events.rules import EventState
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
@@ -25,6 +28,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
+from secretariat.ui.theme import set_prop
 
 GROUP, HOURS = "group", "hours"
 _KINDS = (CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE)
@@ -67,6 +71,7 @@ class VolunteeringPage(MandatesPage):
         self.header.add_actions(self.hours.rate, self.hours.documents_button)
         self.header.add_main_action(self.hours.add)
         self.new_committee_button.setText(_("New commission or club"))
+        set_prop(self.new_committee_button, kind="primary")
         self._service = self._app.service(VolunteeringService)
         self._hours_data: _HoursData | None = None
         self._hours_query = LiveQuery(self, context, _load_hours, self._show_hours)
@@ -81,7 +86,8 @@ class VolunteeringPage(MandatesPage):
         self._add_editor(self.hours_editor, self._service.save_hours)
         self._add_editor(self.rate_editor, self._service.set_hour_rate)
         self.parts.chosen.connect(lambda _key: self._show_header())
-        self.group.person_requested.connect(partial(self._open_mandate, None))
+        self.group.person.value_changed.connect(lambda person: person and self._join())
+        self.group.person.returnPressed.connect(self._join)
         self.group.mandate_requested.connect(self._open_mandate_by_id)
         self.group.committee_requested.connect(self._open_committee_by_id)
         self.hours.year_chosen.connect(self._choose_year)
@@ -105,14 +111,32 @@ class VolunteeringPage(MandatesPage):
         return build_exportable_list(self.hours.table if self.parts.current() == HOURS else self.table)
 
     @needs(Permission.SECRETARIAT)
-    def new_mandate(self) -> None:
-        """Open the form for a new mandate in the selected committee."""
-        self._open_mandate(None, self.group.choice.value() if self.parts.current() == GROUP else None)
+    def _join(self) -> None:
+        """Seat a person in the selected commission; leaving the field with half a name seats nobody."""
+        person = self.group.person.known_value()
+        body_id = self.group.body_id
+        if person is None or body_id is None or self._loaded is None or self.focusWidget() is not self.group.person:
+            return
+        self.group.person.clear()
+        starts_on = self._loaded.today if body_id in find_dated_committees(self._loaded.mandates) else SINCE_ALWAYS
+        command = SaveMandate(
+            body_id=body_id, person_id=person.person_id, organisation_id=person.organisation_id, starts_on=starts_on
+        )
+        self._run_action(partial(self._app.committees.save_mandate, command))
+
+    def _show(self, loaded: MandatesData) -> None:
+        if self._loaded is not None:
+            for body_id in {body.id for body in loaded.committees} - {body.id for body in self._loaded.committees}:
+                self.group.select_club(body_id)  # the next names are for the commission just created
+        super()._show(loaded)
+        self.group.person.set_choices(map(describe_person, loaded.people))
 
     @needs(Permission.COMMON)
     def new_record(self) -> None:
         if self.parts.current() == HOURS:
             self._open_hours(None)
+        elif self.parts.current() == GROUP:
+            self._open_committee(None)
         else:
             self.new_mandate()
 
@@ -123,8 +147,8 @@ class VolunteeringPage(MandatesPage):
 
     def _show_header(self) -> None:
         is_hours = self.parts.current() == HOURS
-        for widget in (self.new_committee_button, self.add):
-            widget.setVisible(not is_hours)
+        self.new_committee_button.setVisible(self.parts.current() == GROUP)
+        self.add.setVisible(self.parts.current() == MANDATES)
         for tool in (*self.hours.tools, self.hours.figures):
             tool.setVisible(is_hours)
         self.header.set_subtitle(self.hours.total if is_hours else "")
@@ -132,6 +156,7 @@ class VolunteeringPage(MandatesPage):
     def _lay_out(self) -> None:
         was_wide = self._is_wide
         super()._lay_out()
+        self.group.set_editor_open(not self._side_card.isHidden())
         self.hours.set_editor_open(not self._side_card.isHidden())
         if self._is_wide != was_wide:
             self.hours.set_wide(self._is_wide)

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -15,6 +16,7 @@ from secretariat.application import Application
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 from secretariat.features.committees.ui.page import CommitteesPage
+from secretariat.features.committees.ui.shared.officers_dialog import ask_officers
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.widgets.name_picker import NamePicker
@@ -126,6 +128,8 @@ def test_the_board_page_says_what_to_look_at_and_a_co_option_is_ratified_there(
             function=MandateFunction.PRESIDENT,
         )
     )
+    settle()
+    press(page.board, "2 points à vérifier")
     settle()
     board_text = texts(page.board)
     assert "Membres en fonction : 1. Les statuts en exigent au moins 2." in board_text
@@ -258,3 +262,37 @@ def test_the_banner_gives_the_earlier_of_two_deadlines(page: CommitteesPage, app
     dialog.submit()
     settle()
     assert "est à déclarer" not in texts(page.board)
+
+
+def test_vice_presidents_come_in_order_and_share_one_folded_warning(
+    page: CommitteesPage, app: Application, settle: Settle
+) -> None:
+    board = SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD)
+    body = app.committees.save_committee(board)
+    for person, title in zip(app.committees.person_choices(), ("3e VP", "1re VP", "2e VP"), strict=False):
+        app.committees.save_mandate(
+            SaveMandate(
+                body_id=body,
+                person_id=person.person_id,
+                starts_on=date(2027, 1, 1),
+                function=MandateFunction.VICE_PRESIDENT,
+                title=title,
+            )
+        )
+    app.committees.save_committee(replace(board, body_id=body, term_months=36))
+    settle()
+    assert [mandate.title for mandate in app.committees.mandates()] == ["1re VP", "2e VP", "3e VP"]
+    (warning,) = (text for text in page.board.findChildren(QLabel) if "Aucune fin de mandat" in text.text())
+    assert not warning.isVisible()
+    press(page.board, "1 point à vérifier")
+    assert warning.isVisible()
+
+
+def test_the_first_officers_keep_their_organisation(page: CommitteesPage, app: Application, settle: Settle) -> None:
+    ask_officers(page)
+    settle()
+    dialog = page.findChild(FormDialog)
+    dialog.form.restore_draft({"president": "abeille"})
+    dialog.submit()
+    settle()
+    assert [mandate.organisation for mandate in app.committees.mandates()] == ["Abeille Data"]

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QApplication, QLabel
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import HomeRoute
 from secretariat.features.privacy.routes import DataRequestsRoute, PeopleToEraseRoute, PersonalDataRoute
+from secretariat.features.privacy.rows import STILL_A_CONTACT
 from secretariat.features.privacy.rules import RetentionCategory
 from secretariat.features.privacy.ui.retention_and_erasure import ErasureDialog
 from secretariat.ui.shell.main_window import MainWindow
@@ -125,4 +126,17 @@ def test_no_retention_period_is_asked_for_outside_contacts_without_a_feature_tha
         settle(opened)
     dialog = opened.show_settings("years")
     assert front(opened).section("years").form.fields.keys() == set(RetentionCategory) - {RetentionCategory.OUTSIDER}
+    dialog.reject()
+
+
+def test_a_contact_is_removed_from_the_dialog_that_anonymises(opened: MainWindow, hands: SimulatedUser) -> None:
+    people = (person for person in opened.context.opened.privacy.people() if not person.other_obstacles)
+    contact = next(person for person in people if person.obstacle and person.obstacle[0] == STILL_A_CONTACT)
+    dialog = ErasureDialog(opened, opened.context, [contact], lambda: None)
+    dialog.open()
+    settle(opened)
+    assert not dialog.erase.isVisible()
+    hands.click(dialog.remove_contacts)
+    settle(opened)
+    assert (dialog.erase.isVisible(), dialog.erase.isEnabled()) == (True, True)
     dialog.reject()

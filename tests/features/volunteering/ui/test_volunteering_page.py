@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from datetime import date, time
 
 import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
 
 from secretariat.application import Application
 from secretariat.core.routes import CommitteeRoute
@@ -100,17 +102,17 @@ def test_who_joins_a_club_is_a_member(page: VolunteeringPage, app: Application, 
     app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     club = app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
     settle()
-    page.group.add.click()
-    editor, fields = page.mandate_editor, page.mandate_editor.form.fields
-    assert (editor.body.value(), editor.function.currentText(), fields["signature"].isHidden()) == (
-        club,
-        "Membre",
-        True,
-    )
-    editor.person.setText("abeille")
-    editor.submit()
+    assert not page.add.isVisible()
+    page.group.person.setFocus()
+    QTest.keyClicks(page.group.person, "abeille")
+    QTest.keyClick(page.group.person, Qt.Key.Key_Return)
     settle()
-    assert [mandate.title for mandate in app.committees.mandates()] == ["Membre"]
+    (mandate,) = app.committees.mandates(club)
+    assert (mandate.title, mandate.organisation, page.group.person.text()) == ("Membre", "Abeille Data", "")
+    page.group.mandate_requested.emit(mandate.id)
+    editor = page.mandate_editor
+    assert (editor.body.value(), editor.function.currentText()) == (club, "Membre")
+    assert editor.form.fields["signature"].isHidden()
 
 
 def test_every_part_fits_a_small_window(page: VolunteeringPage, app: Application, settle: Settle) -> None:

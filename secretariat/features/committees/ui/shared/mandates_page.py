@@ -10,7 +10,7 @@ from typing import Any
 
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QStackedWidget, QWidget
+from PySide6.QtWidgets import QComboBox, QStackedWidget, QWidget
 
 from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
@@ -193,6 +193,7 @@ class MandatesPage(MeetingSubview):
 
     def _build_mandates_page(self) -> QWidget:
         self.choice = with_accessible_name(ComboField([(None, _("All bodies"))]), _("Body"), min_width=190)
+        self.choice.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToContents)
         self.on = with_accessible_name(
             DateEdit(DateTense.EITHER, self.context.today(), today=self.context.today), _("In office on"), width=136
         )
