@@ -84,7 +84,7 @@ class MemberForm(FormWidget):
             members: The listed members, from whom a housemate or a guardian is chosen.
             extras: Widgets to insert, by section key.
         """
-        super().__init__(parent)
+        super().__init__(parent=parent)
         self.data = data
         self._unused_purposes = list_unused_purposes(features, data.setting.member_kind)
         self._extras, self._names = dict(extras or {}), names
