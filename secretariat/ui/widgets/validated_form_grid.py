@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, time
 from functools import partial
-from typing import TYPE_CHECKING, Any, Literal, Protocol, TypedDict, TypeVar, Unpack, overload
+from typing import Any, Literal, Protocol, TypedDict, TypeVar, Unpack, overload
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QFocusEvent, QKeyEvent, QKeySequence
@@ -33,9 +33,6 @@ from secretariat.ui.widgets.double_submit_guard import FormSubmission
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField, FieldRow
 from secretariat.ui.widgets.tag_and_town_fields import CommuneCompleter
 
-if TYPE_CHECKING:
-    from secretariat.ui.context import UiContext
-
 FieldValidator = Callable[[Any], tuple[str, str] | None]
 COLUMNS = 12
 ORIGINAL_VALUES_KEY = "before"
@@ -46,6 +43,12 @@ _NOT_GIVEN = object()  # None is a value: it empties a control
 T = TypeVar("T")
 W = TypeVar("W", bound=QWidget)
 E = TypeVar("E", bound=TextChoices)
+
+
+class _Context(Protocol):
+    """Describe ``UiContext``, which imports the dialogs that use this module."""
+
+    def today(self) -> date: ...
 
 
 class VersionedRow(Protocol):
@@ -164,7 +167,7 @@ class FormWidget(QWidget):
 
     def __init__(
         self,
-        context: UiContext | None = None,
+        context: _Context | None = None,
         name: str = "",
         row: VersionedRow | None = None,
         *,
