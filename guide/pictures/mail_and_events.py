@@ -121,6 +121,7 @@ def letter(scene: Scene) -> Subject:
 @picture("impression-decalee")
 def label_offsets(scene: Scene) -> Subject:
     scene.go_to(PrintLabelsRoute())
+    scene.click("Corriger un décalage d’impression")
     scene.fill("Décaler vers le bas", "1,5")
     scene.click("Imprimer les contours")
     scene.wait(1000)

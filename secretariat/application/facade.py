@@ -63,6 +63,7 @@ if TYPE_CHECKING:
     from secretariat.features.member_directory.service.member_letters import MemberLettersService
     from secretariat.features.members.cards_service import CardsService, PrintedCards
     from secretariat.features.members.importing.service import MemberImportService
+    from secretariat.features.members.photos_service import PhotosService
     from secretariat.features.members.service import MembersService
     from secretariat.features.merge.service import MergeService
     from secretariat.features.privacy.rows import ErasureResult
@@ -175,6 +176,12 @@ class Application:
         from secretariat.features.members.cards_service import CardsService
 
         return self.service(CardsService)
+
+    @cached_property
+    def photos(self) -> PhotosService:
+        from secretariat.features.members.photos_service import PhotosService
+
+        return self.service(PhotosService)
 
     @cached_property
     def events(self) -> EventsService:

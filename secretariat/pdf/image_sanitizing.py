@@ -10,6 +10,9 @@ from secretariat.core.sandbox import transform_in_sandbox
 MAX_IMAGE_PIXELS = 50_000_000
 """Size of a large phone photo. The limit is needed because a damaged file may claim any size."""
 _PHOTO_SIDE = 1400  # pixels; enough to print across a page
+PORTRAIT_SIZE = (280, 360)
+"""Pixels of a portrait: the proportions of an identity photo, at 400 dpi on a membership card."""
+_PORTRAIT_CENTRE = (0.5, 0.3)  # a face is usually above the middle
 
 
 def clean_picture(content: bytes) -> bytes:
@@ -35,7 +38,13 @@ def reduce_photo(content: bytes) -> bytes:
     return transform_in_sandbox("secretariat.pdf.image_sanitizing:reduce_photo_in_sandbox", content)
 
 
-def reduce_photo_in_sandbox(content: bytes) -> Iterator[bytes]:
+def crop_portrait(content: bytes) -> bytes:
+    """Reduce a photo like ``reduce_photo``, and crop it to ``PORTRAIT_SIZE``."""
+    # A folder holds hundreds of portraits, and starting a process takes longer than cropping one.
+    return transform_in_sandbox(f"{__name__}:reduce_photo_in_sandbox", content, keep_alive=True, is_portrait=True)
+
+
+def reduce_photo_in_sandbox(content: bytes, *, is_portrait: bool = False) -> Iterator[bytes]:
     """Yield a photo scaled down and laid on white. Runs in the sandbox, called by name."""
     from PIL import Image, ImageOps
 
@@ -45,7 +54,10 @@ def reduce_photo_in_sandbox(content: bytes) -> Iterator[bytes]:
             raise ValueError("too large")
         upright = ImageOps.exif_transpose(picture).convert("RGBA")
     upright.thumbnail((_PHOTO_SIDE, _PHOTO_SIDE))
-    photo, buffer = Image.new("RGB", upright.size, "white"), io.BytesIO()
+    if is_portrait:
+        upright = ImageOps.fit(upright, PORTRAIT_SIZE, centering=_PORTRAIT_CENTRE)
+    photo = Image.new("RGB", upright.size, "white")
+    buffer = io.BytesIO()
     photo.paste(upright, mask=upright)
     photo.save(buffer, "JPEG", quality=82)
     yield buffer.getvalue()

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import CHAPTER
 from secretariat.pdf.atomic_file_output import Target
-from secretariat.pdf.block_layout import Block, gap, paragraph
+from secretariat.pdf.block_layout import Block, PlacedPicture, Strip, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
@@ -17,13 +17,15 @@ from secretariat.pdf.styles import INK_SOFT, MARGIN, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background
 from secretariat.pdf.writer import PdfWriter, create_pdf
 
+_PHOTO_HEIGHT = 36.0
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SummarySection:
     """Hold one titled section of a summary.
 
     Each row has one formatted text per column. ``leads`` and ``prose`` (in larger type) are printed above the table,
-    ``texts`` below.
+    ``photos`` and ``texts`` below.
     """
 
     title: str
@@ -32,6 +34,7 @@ class SummarySection:
     rows: Sequence[Sequence[str]] = ()
     texts: tuple[str, ...] = ()
     prose: tuple[str, ...] = ()
+    photos: tuple[bytes, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -84,6 +87,9 @@ def _build_blocks(document: PdfWriter, summary: SectionedSummaryContent) -> list
             header = add_background(shape.build_header(part.columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
             blocks.append(Block(tuple(strip for cells in part.rows for strip in shape.build_row(cells)), header=header))
             blocks += [Block((gap(1.5),))] * bool(part.texts)
+        for name, wide, high in map(document.add_image, part.photos):
+            picture = PlacedPicture(name, MARGIN, 0.0, _PHOTO_HEIGHT * wide / high, _PHOTO_HEIGHT, part.title)
+            blocks.append(Block((gap(2.0), Strip(_PHOTO_HEIGHT, pictures=(picture,)))))
         blocks += (Block((*paragraph(text, size=8.5, pitch=4.0, fill=INK_SOFT), gap(1.0))) for text in part.texts)
     ending = [
         strip

@@ -78,6 +78,7 @@ from secretariat.features.member_directory.ui.merge_dialogs import (
     open_merge_dialog,
     open_unmerge_dialog,
 )
+from secretariat.features.member_directory.ui.photo_actions import PhotoFolderDialog
 from secretariat.features.member_directory.ui.timeline import TimelineEntryDialog
 from secretariat.features.members.rules import Channel
 from secretariat.features.merge.commands import MergeRecords
@@ -270,6 +271,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     PrintPreview: on_members(lambda acts, rows: acts.print_list(rows)),
     HandoverDialog: lambda window: window.go_to(HandoverRoute()),
     MemberImportWizard: lambda window: window.go_to(MembersImportRoute()),
+    PhotoFolderDialog: on_members(lambda acts, _rows: acts.page.photo_actions.import_folder()),
     MembershipCardsDialog: on_members(lambda acts, rows: acts.make_cards(rows)),
     AddressLabelsDialog: on_members(lambda acts, rows: acts.make_labels(rows)),
     AdmissionDialog: on_members(lambda acts, rows: acts.admit([row for row in rows if row.state == "candidate"])),

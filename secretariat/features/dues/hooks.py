@@ -35,6 +35,7 @@ from secretariat.features.members.hookspecs import (
     BEFORE_DELETION,
     LATER_JOINERS,
     LISTED_PAYMENTS,
+    SEASON_ENROLMENTS,
     WRITE_OFF_DEBTS,
     ListedPayments,
 )
@@ -91,6 +92,13 @@ def _load_later_joiners(session: Session, year: int) -> frozenset[int]:
 
     # Where dues are called, a first call for next year says nothing of when members joined.
     return load_later_joiner_ids(session, year) if has_automatic_dues(session) else frozenset()
+
+
+@SEASON_ENROLMENTS.implement(FEATURE)
+def _load_season_enrolments(session: Session, year: int) -> dict[int, set[int]]:
+    from secretariat.features.dues.queries.enrolments import load_season_activity_ids
+
+    return load_season_activity_ids(session, year)
 
 
 @BEFORE_DELETION.implement(FEATURE)

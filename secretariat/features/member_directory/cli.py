@@ -1,4 +1,4 @@
-"""Define the member commands: members list, lists, import, export."""
+"""Define the member commands: members list, lists, import, photos, export."""
 
 from __future__ import annotations
 
@@ -163,6 +163,10 @@ def add_commands(commands: Any) -> None:
     import_parser.add_argument("--sheet", metavar=_("NAME"), help=_("the worksheet to import"))
     anyway_help = _("import a file that looks like tickets or a bank statement")
     import_parser.add_argument("--anyway", action="store_true", help=anyway_help)
+
+    photos_help = _("import a folder of photos named by member or number")
+    photos_parser = add_command(members, "photos", import_photos, photos_help)
+    photos_parser.add_argument("folder", metavar="FOLDER")
 
     export_parser = add_command(members, "export", export_members, _("export the members (.csv, .xlsx, .ods or .vcf)"))
     export_parser.add_argument("target", metavar="TARGET")
@@ -404,6 +408,16 @@ IMPORT_COUNT_LABELS = {
     "refused": N_("Refused"),
     "warnings": N_("Warnings"),
 }
+
+
+def import_photos(context: CommandContext, arguments: Any) -> None:
+    """Import a folder of photographs. Raises ``UserError`` afterwards if some were left out."""
+    report = context.app.photos.import_folder(Path(arguments.folder), ConsoleProgress())
+    echo(report.format_count())
+    for problem in report.problems:
+        echo_error(problem)
+    if report.problems:
+        raise UserError(N_("Some pictures were left out."))
 
 
 def export_members(context: CommandContext, arguments: Any) -> None:

@@ -14,6 +14,7 @@ from secretariat.features.member_directory import FEATURE
 from secretariat.features.member_directory.routes import (
     ApplicantsRoute,
     DuplicatesRoute,
+    ImportPhotosRoute,
     MessageListedMembersRoute,
     NewSavedListRoute,
     PrintCardsRoute,
@@ -146,6 +147,12 @@ def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
             title=N_("Membership cards"), keywords=N_("card badges print"), icon="card", route=PrintCardsRoute()
+        ),
+        PaletteCommand(
+            title=N_("Photos of the members"),
+            keywords=N_("pictures portraits folder"),
+            icon="user",
+            route=ImportPhotosRoute(),
         ),
         PaletteCommand(
             title=N_("Address labels"),

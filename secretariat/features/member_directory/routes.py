@@ -35,8 +35,14 @@ class NewSavedListRoute(MembersRoute):
     permission = Permission.COMMON
 
 
+class ImportPhotosRoute(MembersRoute):
+    """Import a folder of members' photographs."""
+
+    permission = Permission.COMMON
+
+
 class PrintCardsRoute(MembersRoute):
-    """Print membership cards for the ticked members, or else for all listed ones."""
+    """Print membership cards for the ticked members, or else for the listed ones who are enrolled."""
 
 
 class PrintLabelsRoute(MembersRoute):

@@ -268,6 +268,7 @@ class FullMemberRecord:
     tasks: tuple[TaskRow, ...]
     journal: tuple[MemberTimelineEntry, ...]
     new_phone: PhoneSuggestion | None
+    photo: bytes | None
 
     @property
     def pinned_line(self) -> MemberTimelineEntry | None:

@@ -2,22 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
+from sqlalchemy import select
+
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.i18n import _
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.models import Association
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.members.membership_card_pdf import CardIssuer, MembershipCard, write_cards
-from secretariat.features.members.queries.membership_cards import load_cards_draft
+from secretariat.features.members.queries.card_fields import MAX_CARD_FIELDS
+from secretariat.features.members.queries.membership_cards import load_cards_draft, load_default_card_ids
 from secretariat.features.members.rows import CardRow, CardsDraft
 from secretariat.features.members.rules import get_category_title
 
@@ -58,17 +62,27 @@ class CardsService(BaseService):
         *,
         year: int | None = None,
         party_ids: Collection[int] | None = None,
+        listed_ids: Collection[int] | None = None,
         with_contacts: bool = False,
     ) -> CardsDraft:
-        """Load one card per active member, sorted by name, or one per contact if ``with_contacts``.
+        """Load one card per member, sorted by name, or one per contact if ``with_contacts``.
 
-        ``year`` is the membership year (default: the current one); ``party_ids`` limits the members.
+        ``year`` is the membership year (default: the current one). Without ``party_ids``, the cards are for those
+        enrolled in that year, or for all current members if nobody is; ``listed_ids`` narrows that default.
         """
         with self._store.read() as unit:
             association = association_queries.load_association_detail(unit.session)
             today = self._store.clock.today(association.time_zone)
             day = today if year is None else _compute_year_start(association, year)
+            if party_ids is None:
+                default_ids = load_default_card_ids(unit.session, day)
+                party_ids = default_ids if listed_ids is None else default_ids.intersection(listed_ids)
             return load_cards_draft(unit.session, day, party_ids, with_contacts=with_contacts)
+
+    def choose_fields(self, keys: Sequence[str]) -> None:
+        """Choose the fields printed on all cards: the first two distinct keys, from ``CardsDraft.field_titles``."""
+        with self._store.write(N_("Fields of the membership card changed")) as unit:
+            unit.session.scalars(select(Association)).one().card_fields = list(dict.fromkeys(keys))[:MAX_CARD_FIELDS]
 
     def print_cards(
         self,

@@ -36,6 +36,9 @@ BEFORE_DELETION: Hook[Callable[[WriteUnit, Sequence[int]], None]] = Hook()
 LATER_JOINERS: Hook[Callable[[Session, int], Collection[int]]] = Hook()
 """Return the party ids of the members who joined for a later season than the one that starts in this year."""
 
+SEASON_ENROLMENTS: Hook[Callable[[Session, int], Mapping[int, Collection[int]]]] = Hook()
+"""Return, by party id, the activity ids of each member enrolled for the season that starts in this year."""
+
 ADD_TASKS: Hook[Callable[[WriteUnit, int, Sequence[tuple[str, date | None]]], None]] = Hook()
 """Create the tasks, given as (text, due date), that were typed in the form of the party with this id."""
 

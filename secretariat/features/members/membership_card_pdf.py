@@ -13,6 +13,7 @@ from secretariat.pdf.accessibility_tags import PARAGRAPH, StructureMark, picture
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.canvas import PdfCanvas, SharedDrawing
 from secretariat.pdf.fonts import Face, measure_text
+from secretariat.pdf.image_sanitizing import PORTRAIT_SIZE
 from secretariat.pdf.label_sheet_geometry import LabelSheet, check_label_placement, get_label_sheet, locate_cell
 from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
 from secretariat.pdf.qr import QUIET_MODULES, qr_code
@@ -26,6 +27,8 @@ QR_SIDE = 16.0
 _COMPACT_BELOW = 50.0
 _MARK_LENGTH = 6.0
 _MARK_GAP = 3.0
+_PHOTO_GAP = 2.5
+_DETAIL_PITCH = 3.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -41,7 +44,7 @@ class CardIssuer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MembershipCard:
-    """Hold one card's translated texts; ``token`` is the text of its QR code."""
+    """Hold one card's translated texts; ``token`` is the text of its QR code, and ``photo`` a portrait."""
 
     name: str
     holder: str
@@ -51,6 +54,8 @@ class MembershipCard:
     year_label: str
     valid_until_text: str
     token: str
+    details: tuple[str, ...] = ()
+    photo: bytes | None = None
 
 
 def write_cards(
@@ -212,15 +217,18 @@ class _CardPainter:
         if head is None:
             head = self._heads[card.year_label] = self._build_header(card.year_label)
         canvas.draw_shared(head, dx=x, dy=y, is_under=True)
+        indent = self._draw_photo(canvas, card, x + CARD_PADDING, y)
         canvas.tag(PARAGRAPH)
         code = qr_code(card.token)
         quiet = QR_SIDE / code.size * QUIET_MODULES
         left_of_code = self._right - QR_SIDE - quiet - CARD_PADDING
         top_of_code = self._bottom - QR_SIDE - quiet
+        text_x = x + CARD_PADDING + indent
         if self._is_compact:
-            self._draw_compact(canvas, card, x + CARD_PADDING, y, left_of_code)
+            self._draw_compact(canvas, card, text_x, y, left_of_code - indent)
         else:
-            self._draw_full(canvas, card, x + CARD_PADDING, y, left_of_code, top_of_code)
+            self._draw_full(canvas, card, text_x, y, indent, left_of_code - indent, top_of_code)
+        self._draw_validity(canvas, card, x, y, left_of_code)
         left, top = x + self._right - QR_SIDE, y + self._bottom - QR_SIDE
         mark = self._codes.get((left, top))
         if mark is None:
@@ -229,32 +237,44 @@ class _CardPainter:
         canvas.tag(mark)
         canvas.add_operators(code.operators(left, top, QR_SIDE, PAGE_HEIGHT), is_read=True)
 
+    def _draw_photo(self, canvas: PdfCanvas, card: MembershipCard, x: float, y: float) -> float:
+        """Draw the photograph, if there is one, and return the width that it takes from the texts."""
+        if card.photo is None:
+            return 0.0
+        top = 13.5 if self._is_compact else 19.0
+        height = min(22.5, self._bottom - 4.0 - top)
+        width = height * PORTRAIT_SIZE[0] / PORTRAIT_SIZE[1]
+        canvas.draw_image(self._pdf.add_image(card.photo)[0], x, y + top, width, height, alternative=_("Photo"))
+        return width + _PHOTO_GAP
+
     def _draw_full(
-        self, canvas: PdfCanvas, card: MembershipCard, x: float, y: float, left_of_code: float, top: float
+        self,
+        canvas: PdfCanvas,
+        card: MembershipCard,
+        x: float,
+        y: float,
+        indent: float,
+        left_of_code: float,
+        top: float,
     ) -> None:
-        full_width = self._right - CARD_PADDING
+        full_width = self._right - CARD_PADDING - indent
         if text_fits(card.name, Face.BOLD, 11.5, full_width):
             canvas.draw_text(x, y + 22.6, card.name + " ", face=Face.BOLD, size=11.5)
-            baseline = 27.3
+            baseline = 27.0
+        elif card.details:
+            baseline = self._draw_name(canvas, card, x, y + 20.6, 8.0, full_width) - y + 3.2
         else:
-            name = fit_lines(card.name, Face.BOLD, 9.5, 6.5, full_width, 2)
-            baseline = 22.2
-            for rank, line in enumerate(name.lines):
-                baseline += name.size * 0.455 if rank else 0.0
-                canvas.draw_spans(x, y + baseline, line, size=name.size)
-            baseline += 4.6
-            canvas.tag(PARAGRAPH)
-        if card.holder:
+            baseline = self._draw_name(canvas, card, x, y + 22.2, 9.5, full_width) - y + 4.6
+        sizes = (7.0, 6.0, 5.0) if card.details else (9.0, 8.0, 7.0, 6.0)
+        for text in filter(None, (card.holder, *card.details)):
             available = full_width if baseline + 1.0 < top else left_of_code
-            self._draw_fitted(
-                canvas, x, y + baseline, fit_line(card.holder, Face.REGULAR, (9.0, 8.0, 7.0, 6.0), available)
-            )
-        if self._issuer.is_demonstration:
-            draw_demonstration_tag(canvas, x=x, y=y + 33.6, size=5.0)
-            canvas.tag(PARAGRAPH)
+            self._draw_fitted(canvas, x, y + baseline, fit_line(text, Face.REGULAR, sizes, available))
+            baseline += _DETAIL_PITCH
         base = y + self._bottom - 9.6
         number = fit_line(card.number, Face.SEMIBOLD, (9.0, 8.0, 7.0), left_of_code - 8)
-        group_x = max(19.0, measure_text(card.number, Face.SEMIBOLD, number.size) / MM * number.scale + 4)
+        group_x = max(
+            15.0 if indent else 19.0, measure_text(card.number, Face.SEMIBOLD, number.size) / MM * number.scale + 4
+        )
         canvas.draw_text(x, base, self._number_label, size=5.8, fill=INK_SOFT)
         self._draw_fitted(canvas, x, base + 4.0, number)
         if card.group:
@@ -265,27 +285,36 @@ class _CardPainter:
             self._draw_fitted(
                 canvas, x + group_x, base + 4.0, fit_line(card.group, Face.SEMIBOLD, (8.0, 7.0, 6.0, 5.0), available)
             )
-        valid = fit_line(card.valid_until_text, Face.REGULAR, (6.5, 6.0, 5.5), left_of_code)
-        self._draw_fitted(canvas, x, y + self._bottom - 0.6, valid, INK_SOFT)
 
     def _draw_compact(self, canvas: PdfCanvas, card: MembershipCard, x: float, y: float, available: float) -> None:
-        name = fit_lines(card.name, Face.BOLD, 9.0, 6.0, available, 2)
-        baseline = y + 17.6
-        for rank, line in enumerate(name.lines):
-            baseline += name.size * 0.42 if rank else 0.0
-            canvas.draw_spans(x, baseline, line, size=name.size)
-        baseline += 3.6
-        canvas.tag(PARAGRAPH)
-        if card.holder:
-            self._draw_fitted(canvas, x, baseline, fit_line(card.holder, Face.REGULAR, (7.0, 6.0), available))
-        if self._issuer.is_demonstration:
-            draw_demonstration_tag(canvas, x=x - CARD_PADDING + self._right, y=y + 12.3, size=4.0, align="right")
-            canvas.tag(PARAGRAPH)
-        bottom = y + self._bottom
+        if card.details:
+            baseline = self._draw_name(canvas, card, x, y + 15.5, 8.0, available) + 3.2
+        else:
+            baseline = self._draw_name(canvas, card, x, y + 17.6, 9.0, available) + 3.6
+        for text in filter(None, (card.holder, *card.details)):
+            self._draw_fitted(canvas, x, baseline, fit_line(text, Face.REGULAR, (7.0, 6.0, 5.0), available))
+            baseline += _DETAIL_PITCH
         group = f"{card.number} · {card.group}" if card.group else card.number
-        self._draw_fitted(canvas, x, bottom - 4.0, fit_line(group, Face.SEMIBOLD, (7.0, 6.0, 5.0), available))
-        valid = fit_line(card.valid_until_text, Face.REGULAR, (6.0, 5.5, 5.0), available)
-        self._draw_fitted(canvas, x, bottom - 0.6, valid, INK_SOFT)
+        self._draw_fitted(canvas, x, y + self._bottom - 4.0, fit_line(group, Face.SEMIBOLD, (7.0, 6.0, 5.0), available))
+
+    @staticmethod
+    def _draw_name(canvas: PdfCanvas, card: MembershipCard, x: float, y: float, size: float, available: float) -> float:
+        """Draw the member's name on one or two lines, and return the last baseline."""
+        name = fit_lines(card.name, Face.BOLD, size, 6.0, available, 2)
+        for rank, line in enumerate(name.lines):
+            y += name.size * 0.42 if rank else 0.0
+            canvas.draw_spans(x, y, line, size=name.size)
+        canvas.tag(PARAGRAPH)
+        return y
+
+    def _draw_validity(self, canvas: PdfCanvas, card: MembershipCard, x: float, y: float, available: float) -> None:
+        sizes = (6.0, 5.5, 5.0) if self._is_compact else (6.5, 6.0, 5.5)
+        valid = fit_line(card.valid_until_text, Face.REGULAR, sizes, available)
+        self._draw_fitted(canvas, x + CARD_PADDING, y + self._bottom - 0.6, valid, INK_SOFT)
+        if self._issuer.is_demonstration:
+            right = self._right if self._is_compact else CARD_PADDING + available
+            top = 12.3 if self._is_compact else self._bottom - 2.6
+            draw_demonstration_tag(canvas, x=x + right, y=y + top, size=4.0, align="right")
 
     def _build_header(self, year_label: str) -> SharedDrawing:
         issuer, canvas = self._issuer, self._pdf.new_canvas()

@@ -318,6 +318,8 @@ class CardRow:
     college: str
     year_label: str
     valid_until: date
+    details: tuple[str, ...]  # one line for each chosen field that has a value
+    photo: bytes | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -328,6 +330,8 @@ class CardsDraft:
     logo: bytes | None
     year_label: str
     cards: tuple[CardRow, ...]
+    field_titles: dict[str, str]  # of all the fields that a card can show, by key
+    field_keys: tuple[str, ...]  # of those that it shows
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from base64 import b64encode
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, time
 from decimal import Decimal
@@ -29,7 +30,7 @@ from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.mail.rows import MailAttachment, build_guest_recipient
 from secretariat.features.members.importing.existing_member_values import format_field_value
 from secretariat.features.members.importing.importable_fields import BY_KEY
-from secretariat.features.members.models import Consent, Party, PartyAddress
+from secretariat.features.members.models import Consent, MemberPhoto, Party, PartyAddress
 from secretariat.features.members.queries.addressees import AddressBook
 from secretariat.features.members.queries.households import load_housemates
 from secretariat.features.members.rows import ConsentRow, MemberAddressee
@@ -68,11 +69,12 @@ def build_dossier(
     builder = _DossierBuilder(scan, facts)
     parts = (
         builder.build_identity_section(),
+        builder.build_photo_section(),
         builder.build_household_section(),
         *(
             builder.build_table_section(spec)
             for spec in PERSONAL_DATA_SPECS
-            if spec.facts and spec.title and spec.kind is not Party
+            if spec.facts and spec.title and spec.kind not in (Party, MemberPhoto)
         ),
         builder.build_former_values_section(),
         builder.build_mentions_section(),
@@ -110,6 +112,24 @@ class _DossierBuilder:
             titles=(_("Field"), _("Value")),
             rows=tuple(lines),
             data=_serialize_rows(rows),
+        )
+
+    def build_photo_section(self) -> DossierSection:
+        """List the person's photographs, with the replaced or removed ones that the history still holds."""
+        spec = get_data_spec(MemberPhoto)
+        rows = self._get_owned_rows(spec)
+        contents = select(attachment.c.digest, attachment.c.content)
+        photos = dict(
+            self._session.execute(contents.where(attachment.c.digest.in_([row["digest"] for row in rows]))).all()
+        )
+        rows = [row for row in rows if row["digest"] in photos]
+        return DossierSection(
+            key=spec.name,
+            title=_(spec.title),
+            titles=(_("Day"),),
+            rows=tuple((self._format_value(row["added_on"]),) for row in rows),
+            data=_serialize_rows([{**row, "jpeg_base64": b64encode(photos[row["digest"]]).decode()} for row in rows]),
+            photos=tuple(map(bytes, photos.values())),
         )
 
     def build_household_section(self) -> DossierSection:
@@ -185,7 +205,7 @@ class _DossierBuilder:
     def _get_owned_rows(self, spec: PersonalDataSpec) -> list[Values]:
         """Return the person's rows, including those in the journal for a deleted person."""
         rows = list(self._scan.rows[spec.name].values())
-        if self._person.id < 0 or spec.kind is Party:
+        if self._person.id < 0 or spec.kind in (Party, MemberPhoto):
             columns, empty = spec.table.c, dict.fromkeys(spec.table.c.keys())
             for row in self._scan.deleted_rows[spec.name].values():
                 rows.append(

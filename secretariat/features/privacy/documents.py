@@ -83,7 +83,10 @@ def _build_table(part: DossierSection) -> sectioned_summary.SummarySection:
     widths[-1:] = [max(widths[-1], _LINE_WIDTH - sum(widths[:-1]))] if widths else []
     columns = [PdfColumn(title=title, width=width) for title, width in zip(titles, widths, strict=True)]
     return sectioned_summary.SummarySection(
-        title=part.title, columns=fit_column_widths(columns, rows, wide=TEXT_WIDTH), rows=rows if titles else ()
+        title=part.title,
+        columns=fit_column_widths(columns, rows, wide=TEXT_WIDTH),
+        rows=rows if titles else (),
+        photos=part.photos,
     )
 
 

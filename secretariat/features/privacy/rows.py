@@ -88,6 +88,7 @@ class DossierSection:
     titles: tuple[str, ...]
     rows: tuple[tuple[str, ...], ...]
     data: tuple[Mapping[str, Any], ...] = ()
+    photos: tuple[bytes, ...] = ()
 
     def format_cells(self, row: tuple[str, ...], start: int = 0) -> list[str]:
         """Format the non-empty cells of a row, from index ``start``, as « title: value »."""

@@ -9,8 +9,10 @@ from PySide6.QtCore import QEvent, QObject, QRect, Qt
 from PySide6.QtGui import QDropEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import N_, _
 from secretariat.ui import theme
+
+_ATTACH_MESSAGE = N_("Attach to the record of {name}")
 
 
 class FileDropFilter(QObject):
@@ -42,12 +44,23 @@ class FileDropFilter(QObject):
 
 
 class FileDropOverlay(QWidget):
-    """Cover a record while files are dragged over it; an empty ``get_name()`` rejects the drop."""
+    """Cover a record while files are dragged over it; an empty ``get_name()`` rejects the drop.
+
+    ``message`` says what a drop does. Files that ``accepts`` refuses are offered to the target's parent.
+    """
 
     def __init__(
-        self, target: QWidget, get_name: Callable[[], str], on_drop: Callable[[Sequence[Path]], object]
+        self,
+        target: QWidget,
+        get_name: Callable[[], str],
+        on_drop: Callable[[Sequence[Path]], object],
+        *,
+        message: str = _ATTACH_MESSAGE,
+        accepts: Callable[[Sequence[Path]], bool] = bool,
     ) -> None:
         super().__init__(target)
+        self._message = message
+        self._accepts = accepts
         self._target, self._get_name, self._on_drop = target, get_name, on_drop
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         self.hide()
@@ -61,11 +74,11 @@ class FileDropOverlay(QWidget):
         if not isinstance(event, QDropEvent):
             return False
         paths = [Path(url.toLocalFile()) for url in event.mimeData().urls() if url.isLocalFile()]
-        if not paths or not (name := self._get_name()):
+        if not self._accepts(paths) or not (name := self._get_name()):
             return False
         event.setDropAction(Qt.DropAction.CopyAction)  # never move the file, whatever modifier key is held
         event.accept()
-        self.setAccessibleName(_("Attach to the record of {name}", name=name))
+        self.setAccessibleName(_(self._message, name=name))
         self.setGeometry(self._target.rect())
         self.raise_()
         self.setVisible(event.type() != QEvent.Type.Drop)

@@ -79,6 +79,21 @@ def is_not_enrolled(year: int, *, with_cancelled: bool = False) -> ColumnElement
     return ~enrolled
 
 
+def load_season_activity_ids(session: Session, year: int) -> dict[int, set[int]]:
+    """Load by party id the activity ids, possibly none, of those enrolled for a season without a cancelled due."""
+    query = (
+        select(Enrolment.party_id, EnrolmentActivity.activity_id)
+        .outerjoin(EnrolmentActivity, EnrolmentActivity.enrolment_id == Enrolment.id)
+        .where(Enrolment.year == year, ~exists().where(Due.id == Enrolment.due_id, Due.cancelled_on.is_not(None)))
+    )
+    by_party: dict[int, set[int]] = {}
+    for party_id, activity_id in session.execute(query):
+        activity_ids = by_party.setdefault(party_id, set())
+        if activity_id:
+            activity_ids.add(activity_id)
+    return by_party
+
+
 def load_later_joiner_ids(session: Session, year: int, called_by: date | None = None) -> frozenset[int]:
     """Load the party ids of those who joined for a later season than ``year``, and so have nothing to renew.
 

@@ -25,7 +25,11 @@ from secretariat.features.mail.models import StoredMailAccount
 from secretariat.features.mail.queries import load_personal_document
 from secretariat.features.mail.rows import Enclosure, MailAttachment
 from secretariat.features.mail.text.template_engine import TemplateType
-from secretariat.features.members.queries.membership_cards import format_card_year, load_cards_draft
+from secretariat.features.members.queries.membership_cards import (
+    format_card_year,
+    load_cards_draft,
+    load_current_member_ids,
+)
 from secretariat.features.members.rows import CardRow, CardsDraft, MemberAddressee
 from secretariat.pdf.bulk_letter_writer import build_letter_pdfs
 from secretariat.pdf.letter_content import Letter, PaymentInstructions
@@ -38,7 +42,7 @@ def build_card_enclosure(store: Store, association: AssociationDetail, on: date)
     @cache
     def load_cards() -> tuple[CardsDraft, dict[int, CardRow]]:
         with store.read() as unit:
-            draft = load_cards_draft(unit.session, on)
+            draft = load_cards_draft(unit.session, on, load_current_member_ids(unit.session, on))
         return draft, {row.party_id: row for row in draft.cards}
 
     def make(party_id: int) -> tuple[MailAttachment, ...]:

@@ -30,6 +30,7 @@ from secretariat.features.member_directory.rows import (
     PhoneSuggestion,
 )
 from secretariat.features.members import queries as members
+from secretariat.features.members.queries.photos import load_photos
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.tasks.queries import load_tasks
 from secretariat.features.tasks.rules.email_signature_phones import extract_signature_phones, is_mobile
@@ -120,6 +121,7 @@ def load_member_record(session: Session, party_id: int, on: date) -> FullMemberR
         overview=overview,
         tasks=load_tasks(session, party_id),
         journal=journal,
+        photo=load_photos(session, [party_id]).get(party_id),
         new_phone=_find_new_phone(added_today, overview.detail, association, on),
     )
 

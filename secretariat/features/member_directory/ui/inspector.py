@@ -306,6 +306,7 @@ class MemberInspector(Inspector):
         self._contacts = tuple(contact for contact in detail.contacts if contact.is_present(today))
         self.composer.set_party(detail.id, detail.name, is_archived=detail.is_archived)
         self.composer.set_contacts(self._contacts)
+        self.identity.photo.set_photo(record.photo)
         self.identity.set_member(member, setting, is_large=self.is_large)
         has_to_pay = member.dues_status.standing in UNPAID_STATUSES or bool(member.dues_status.renewal)
         can_settle = has_to_pay and not setting.member_kind.has_organisations

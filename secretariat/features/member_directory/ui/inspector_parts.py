@@ -33,9 +33,10 @@ from secretariat.features.member_directory.rows import (
 )
 from secretariat.features.member_directory.ui import formatters_and_sort_keys
 from secretariat.features.member_directory.ui.page_data import MemberPageSettings
+from secretariat.features.member_directory.ui.photo_button import PhotoButton
 from secretariat.features.member_directory.ui.timeline import format_journal_time
 from secretariat.features.members.rows import ContactRow, MemberDetail
-from secretariat.features.members.rules import ROLE_LABELS, STATE_LABELS, State
+from secretariat.features.members.rules import ROLE_LABELS, STATE_LABELS, PartyKind, State
 from secretariat.features.members.text import format_discount_size
 from secretariat.features.tasks.ui.shared.task_list import CaptionedTextButton, TaskList
 from secretariat.ui.badge_and_gauge_painting import PillSpec, get_tone_text_token
@@ -66,6 +67,8 @@ class MemberHeader(Panel):
     def __init__(self, *actions: QWidget) -> None:
         super().__init__("surface", margins=(16, 0, 16, 10), spacing=10)
         self._avatar = Avatar("", 48, square=True)
+        self.photo = PhotoButton()
+        self.photo.hide()
         self.name, self._short_name = label("", "title", wrap=True), ElidedLabel("", "title")
         self.name.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
         self._short_name.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Fixed)
@@ -73,7 +76,8 @@ class MemberHeader(Panel):
         self._title = row(self.name, self._short_name, spacing=12)
         self.phone = FactButton("phone")
         names = column(self._title, self._facts, self.phone, spacing=2)
-        head = row((self._avatar, Qt.AlignmentFlag.AlignTop), (names, 1), spacing=12)
+        top = Qt.AlignmentFlag.AlignTop
+        head = row((self._avatar, top), (self.photo, top), (names, 1), spacing=12)
         self.add(head, self.pills, row(*actions, None))
         self._short_name.hide()
 
@@ -92,6 +96,8 @@ class MemberHeader(Panel):
         """Show the name, key facts and status pills of a member."""
         detail, membership = member.detail, member.detail.membership
         self._avatar.set_name(detail.name)
+        self._avatar.setVisible(detail.kind is not PartyKind.PERSON)
+        self.photo.setVisible(detail.kind is PartyKind.PERSON)
         self.name.setText(detail.name)
         self._short_name.setText(detail.name)
         since = (

@@ -420,11 +420,12 @@ class MemberActions(QObject):
 
     # Documents and files
 
-    def make_cards(self, rows: Sequence[MemberRow]) -> None:
+    def make_cards(self, rows: Sequence[MemberRow], *, are_ticked: bool = True) -> None:
         """Open the membership cards dialog for these members."""
         from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 
-        MembershipCardsDialog(self.page.window(), self.page.context, [row.id for row in rows]).begin()
+        party_ids = [row.id for row in rows]
+        MembershipCardsDialog(self.page.window(), self.page.context, party_ids, are_ticked=are_ticked).begin()
 
     def make_labels(self, rows: Sequence[MemberRow]) -> None:
         """Open the address labels dialog for these members."""

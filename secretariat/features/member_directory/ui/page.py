@@ -29,6 +29,7 @@ from secretariat.features.member_directory.member_filter_evaluation import ALL, 
 from secretariat.features.member_directory.routes import (
     ApplicantsRoute,
     DuplicatesRoute,
+    ImportPhotosRoute,
     MessageListedMembersRoute,
     NewSavedListRoute,
     PrintCardsRoute,
@@ -57,6 +58,7 @@ from secretariat.features.member_directory.ui.page_data import (
     MembersPageData,
     load_members_page,
 )
+from secretariat.features.member_directory.ui.photo_actions import MemberPhotoController
 from secretariat.features.member_directory.ui.side_panel import MembersPageLayout
 from secretariat.features.members.routes import ActivityMembersRoute
 from secretariat.features.tasks.ui.shared.task_list import open_task_editor
@@ -218,6 +220,7 @@ class MembersPage(BaseMembersPage):
         self.page_layout = MembersPageLayout(self)
         self.editing = self.page_layout.editing
         self.note_actions = MemberNotesController(self, self.page_layout)
+        self.photo_actions = MemberPhotoController(self)
         self.filtering = MemberFilterController(self)
         self.actions_ = MemberActions(self, self.filtering, self.note_actions)
         self.footer_controller = MemberFooterController(self)
@@ -370,7 +373,9 @@ class MembersPage(BaseMembersPage):
             case UndatedMembersRoute():
                 self.live.call_when_loaded(lambda: self.filtering.set_field_filter("missing", "founded_on"))
             case PrintCardsRoute():
-                self.live.call_when_loaded(lambda: self.actions_.make_cards(self._selected_or_visible_rows()))
+                self.live.call_when_loaded(self._make_cards)
+            case ImportPhotosRoute():
+                self.photo_actions.import_folder()
             case PrintLabelsRoute():
                 self.live.call_when_loaded(lambda: self.actions_.make_labels(self._selected_or_visible_rows()))
             case MessageListedMembersRoute():
@@ -382,6 +387,9 @@ class MembersPage(BaseMembersPage):
 
     def _remind_listed_members(self) -> None:
         self.actions_.remind([row for row in self.model.matching_rows(ignoring="state") if row.is_unpaid])
+
+    def _make_cards(self) -> None:
+        self.actions_.make_cards(self._selected_or_visible_rows(), are_ticked=len(self.view.selected_rows()) > 1)
 
     def _selected_or_visible_rows(self) -> tuple[MemberRow, ...]:
         """Return the selected members if there are several, otherwise all visible ones."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import date
+from functools import partial
 from typing import NamedTuple
 
 from sqlalchemy import select
@@ -13,11 +14,17 @@ from sqlalchemy.orm import Session
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.features.association.queries import load_association_detail, load_code_reader, load_logo
 from secretariat.features.association.rows import AssociationDetail
-from secretariat.features.association.rules import MembershipPeriod, compute_membership_period
-from secretariat.features.members.hookspecs import LATER_JOINERS
+from secretariat.features.association.rules import MembershipPeriod, MembershipYearKind, compute_membership_period
+from secretariat.features.members.hookspecs import LATER_JOINERS, SEASON_ENROLMENTS
 from secretariat.features.members.models import Category, College, ContactRole, Membership, Party
 from secretariat.features.members.queries import iter_ranked_contacts, load_former_numbers, select_current_memberships
+from secretariat.features.members.queries.card_fields import (
+    load_card_details,
+    load_card_field_titles,
+    load_chosen_card_fields,
+)
 from secretariat.features.members.queries.former_identities import load_former_identities
+from secretariat.features.members.queries.photos import load_photos
 from secretariat.features.members.rows import CardRow, CardsDraft
 from secretariat.features.members.rules import ContactRoleKind, State
 
@@ -74,25 +81,58 @@ def format_card_year(association: AssociationDetail, day: date) -> str:
     return compute_membership_period(association.year_kind, association.year_start_month, day).label
 
 
-def load_cards_draft(
-    session: Session, day: date, party_ids: Collection[int] | None = None, *, with_contacts: bool = False
-) -> CardsDraft:
-    """Load the cards of all active members, or of ``party_ids``, for the membership year of a date.
+def load_current_member_ids(session: Session, day: date) -> set[int]:
+    """Load the party ids of the active members, without those who join after the membership year of a date."""
+    association = load_association_detail(session)
+    compute_period = partial(compute_membership_period, association.year_kind, association.year_start_month, day)
+    later_ids = {party_id for load in LATER_JOINERS.all() for party_id in load(session, compute_period().year)}
+    query = select(Membership.party_id, Membership.joined_on).where(Membership.state == State.ACTIVE)
+    return {
+        party_id
+        for party_id, joined_on in session.execute(query)
+        if party_id not in later_ids and (joined_on or date.min) <= compute_period(joined_on).ends_on
+    }
 
-    Those who join for a later year get none.
+
+def load_default_card_ids(session: Session, day: date) -> set[int]:
+    """Load the party ids of the current members enrolled for the season of a date, or of all if none is."""
+    current_ids = load_current_member_ids(session, day)
+    return current_ids.intersection(_load_enrolments(session, load_association_detail(session), day)) or current_ids
+
+
+def _load_enrolments(session: Session, association: AssociationDetail, day: date) -> dict[int, Collection[int]]:
+    if association.year_kind is MembershipYearKind.ROLLING:
+        return {}  # each member has a year of their own, so there is no season
+    year = compute_membership_period(association.year_kind, association.year_start_month, day).year
+    return {party_id: ids for load in SEASON_ENROLMENTS.all() for party_id, ids in load(session, year).items()}
+
+
+def load_cards_draft(
+    session: Session, day: date, party_ids: Collection[int], *, with_contacts: bool = False
+) -> CardsDraft:
+    """Load the cards of ``party_ids`` for the membership year of a date.
+
+    Applicants and former members get none, because a card attests membership.
     With ``with_contacts``, each contact of an organisation gets a card instead.
     """
     association = load_association_detail(session)
-    cards = _load_card_rows(session, association, day, party_ids, with_contacts)
+    cards = _load_card_rows(session, association, day, set(party_ids), with_contacts)
     year = format_card_year(association, day)
-    return CardsDraft(association=association, logo=load_logo(session), year_label=year, cards=cards)
+    return CardsDraft(
+        association=association,
+        logo=load_logo(session),
+        year_label=year,
+        cards=cards,
+        field_titles=load_card_field_titles(session),
+        field_keys=tuple(load_chosen_card_fields(session)),
+    )
 
 
 def _load_card_rows(
     session: Session,
     association: AssociationDetail,
     day: date,
-    party_ids: Collection[int] | None,
+    party_ids: Collection[int],
     with_contacts: bool,
 ) -> tuple[CardRow, ...]:
     query = (
@@ -100,22 +140,20 @@ def _load_card_rows(
         .join(Party, Party.id == Membership.party_id)
         .join(Category, Category.id == Membership.category_id)
         .outerjoin(College, College.id == Membership.college_id)
-        .where(Membership.state == State.ACTIVE)
+        .where(Membership.state.in_((State.ACTIVE, State.SUSPENDED)))
         .order_by(Party.sort_key, Membership.number, Membership.id)
     )
     people = load_card_contacts(session)
-    year = compute_membership_period(association.year_kind, association.year_start_month, day).year
-    later_ids = {party_id for load in LATER_JOINERS.all() for party_id in load(session, year)}
+    details = load_card_details(session, _load_enrolments(session, association, day))
+    photos = load_photos(session, party_ids)
     rows: list[CardRow] = []
     for membership, name, category, college in session.execute(query):
-        if party_ids is not None and membership.party_id not in party_ids:
+        if membership.party_id not in party_ids:
             continue
         contacts = people.get(membership.party_id, [])
         period: MembershipPeriod = compute_membership_period(
             association.year_kind, association.year_start_month, day, membership.joined_on
         )
-        if membership.party_id in later_ids or (membership.joined_on or date.min) > period.ends_on:
-            continue
         holders = [(contact.format_card_number(membership.number), contact.name) for contact in contacts]
         if not with_contacts or not holders:
             representative = next((contact.name for contact in contacts if contact.is_representative), "")
@@ -130,6 +168,8 @@ def _load_card_rows(
                 college=college or "",
                 year_label=period.label,
                 valid_until=period.ends_on,
+                details=tuple(details.get(membership.party_id, ())),
+                photo=photos.get(membership.party_id),
             )
             for number, holder in holders
         ]

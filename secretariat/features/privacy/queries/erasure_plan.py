@@ -17,7 +17,7 @@ from secretariat.core.locale_formatting import format_list, format_phone, format
 from secretariat.core.progress import Progress
 from secretariat.db.attachment_chunk_deduplication import assemble_blobs
 from secretariat.db.attachments import attachment, load_attachment_content
-from secretariat.db.journal_reading import CHUNK_SIZE, Values
+from secretariat.db.journal_reading import CHUNK_SIZE, Values, load_deleted_rows
 from secretariat.db.model_base import Base, Record
 from secretariat.db.personal_data import ErasurePolicy, LegalRetention, PersonalDataSpec
 from secretariat.features.association.models import AssociationSignatory
@@ -30,7 +30,7 @@ from secretariat.features.mail.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
 from secretariat.features.mail.rules import IN_PROGRESS_STATES
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.voting.models import NamedVote
-from secretariat.features.members.models import ImportMapping
+from secretariat.features.members.models import ImportMapping, MemberPhoto
 from secretariat.features.privacy.models import DataRequest
 from secretariat.features.privacy.queries.rows_mentioning_people import (
     PERSONAL_DATA_SPECS,
@@ -103,7 +103,11 @@ def find_file_mentions(scan: PersonalDataScan, extract_text: TextExtractor, prog
         else:
             mentions.documents.append((spec, row))
     own_digests = {get_file_digest(spec, row) for spec in _FILE_SPECS for row in scan.deleted_rows[spec.name].values()}
-    for digest in sorted(names.keys() - load_digests_in_use(session) - own_digests):
+    # A portrait shows only its owner, so those of other members need no search and no warning.
+    former_photos = {
+        row["digest"] for row, _at in load_deleted_rows(session, get_data_spec(MemberPhoto).table).values()
+    }
+    for digest in sorted(names.keys() - load_digests_in_use(session) - own_digests - former_photos):
         if mentions_people(digest):
             mentions.removed.add(digest)
         elif digest in unread_digests:
@@ -115,7 +119,7 @@ def find_file_mentions(scan: PersonalDataScan, extract_text: TextExtractor, prog
 def _iter_files_of_others(scan: PersonalDataScan) -> Iterator[tuple[PersonalDataSpec, Values]]:
     """Yield the rows whose file may mention the people without being theirs."""
     for spec in _FILE_SPECS:
-        if spec.kind is AssociationSignatory:  # the image of somebody else's signature
+        if spec.kind in (AssociationSignatory, MemberPhoto):  # somebody else's signature or face
             continue
         skipped = load_online_statements_with_files(scan) if spec.kind is BankStatement else scan.owners[spec.name]
         for row in scan.session.execute(select(spec.table).order_by(spec.table.c.id)).mappings().all():

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import io
-import sys
 from collections.abc import Callable
 from datetime import date
 from pathlib import Path
@@ -16,16 +15,14 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QCheckBox
 
-from secretariat.features.dues.commands import CallDues, RecordPayment
-from secretariat.features.dues.prepaid_members import load_prepaid_members
 from secretariat.features.member_directory.member_display_status import MemberStatus
 from secretariat.features.member_directory.ui.address_labels_dialog import AddressLabelsDialog
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
+from secretariat.features.members.commands import SaveCustomField
 from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
 
 OPEN: dict[str, Callable[[MembersPage], LabelSheetDialog]] = {
@@ -73,67 +70,46 @@ def test_the_preview_says_how_many_sheets_will_be_printed(page: MembersPage, qtb
     settle(page, qtbot)
 
 
-def test_the_cards_of_next_year_are_printed_before_its_dues_are_called(
-    page: MembersPage, qtbot: Any, monkeypatch: pytest.MonkeyPatch
+def choose_next_option(dialog: MembershipCardsDialog, key: str) -> None:
+    field = dialog.form.fields[key]
+    assert field.isVisible()
+    field.control.setFocus()
+    QTest.keyClick(field.control, Qt.Key.Key_Down)
+
+
+def test_ticked_members_get_next_years_cards_on_a_new_sheet(
+    page: MembersPage, qtbot: Any, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    assert page.context.app is not None
-    app = page.context.app
-    coming = app.association.period(date(app.association.period().year + 1, 1, 1))
-    monkeypatch.setattr(
-        sys.modules[MembershipCardsDialog.__module__], "load_prepaid_members", lambda _app: (coming, None)
-    )
-    dialog = MembershipCardsDialog(page, page.context).begin()
+    monkeypatch.setattr(page.context, "ask_save", lambda *_given: tmp_path / "sheets.pdf")
+    ticked_ids = [card.party_id for card in page.app.cards.draft().cards[:5]]
+    dialog = MembershipCardsDialog(page, page.context, ticked_ids).begin()
     settle(page, qtbot)
+    dialog.save_pdf()
+    settle(page, qtbot)
+    dialog = MembershipCardsDialog(page, page.context, ticked_ids).begin()
+    settle(page, qtbot)
+    assert dialog.form.value("start_cell") == 6
+    choose_next_option(dialog, "year")
+    settle(page, qtbot)
+    assert dialog.form.value("start_cell") == 1
     assert dialog.draft is not None
-    count = len(dialog.draft.cards)
-    years = dialog.form.fields["year"].control
-    assert isinstance(years, ComboField)
-    years.setFocus()
-    QTest.keyClick(years, Qt.Key.Key_Down)
-    settle(page, qtbot)
-    assert {card.valid_until for card in dialog.draft.cards} == {coming.ends_on}
-    assert len(dialog.draft.cards) == count
+    assert [card.party_id for card in dialog.draft.cards] == ticked_ids
+    assert {card.valid_until for card in dialog.draft.cards} == {date(page.app.today.year + 1, 12, 31)}
     dialog.reject()
-    settle(page, qtbot)
 
 
-def test_the_cards_of_next_year_are_printed_for_those_who_have_paid_it(page: MembersPage, qtbot: Any) -> None:
-    assert page.context.app is not None
-    app = page.context.app
-    today, coming = app.clock.today(str(app.zone)), app.association.period().year + 1
-    if load_prepaid_members(app) == (app.association.period(date(coming, 1, 1)), None):
-        plan = app.dues.campaign_draft(coming)
-        app.dues.call_dues(
-            CallDues(
-                year=coming,
-                starts_on=date(coming, 1, 1),
-                ends_on=date(coming, 12, 31),
-                called_on=today,
-                due_on=date(coming, 2, 28),
-                scale_id=plan.scales[0].id,
-            )
-        )
-    detail = app.dues.campaign_detail(coming)
-    payer = next(row for row in detail.rows if row.balance and not row.is_cancelled)
-    owed = app.dues.payment_draft(payer.party_id).owed
-    app.dues.record_payment(RecordPayment(party_id=payer.party_id, paid_on=today, amount=owed))
-    unpaid = next(row for row in detail.rows if row.balance and row.party_id != payer.party_id)
-    dialog = MembershipCardsDialog(page, page.context, [payer.party_id, unpaid.party_id]).begin()
+def test_chosen_field_is_kept_and_offsets_appear_on_request(page: MembersPage, qtbot: Any) -> None:
+    page.app.members.save_custom_field(SaveCustomField(name="Licence"))
+    dialog = MembershipCardsDialog(page, page.context, [page.view.shown_rows()[0].id]).begin()
+    settle(page, qtbot)
+    choose_next_option(dialog, "first_field")
     settle(page, qtbot)
     assert dialog.draft is not None
-    assert len(dialog.draft.cards) == 2
-    assert dialog.form.fields["year"].isVisible()
-    years = dialog.form.fields["year"].control
-    assert isinstance(years, ComboField)
-    years.setFocus()
-    QTest.keyClick(years, Qt.Key.Key_Down)
-    settle(page, qtbot)
-    assert [(card.party_id, card.valid_until) for card in dialog.draft.cards] == [
-        (payer.party_id, date(coming, 12, 31))
-    ]
-    assert f"cotisation {coming} n’est pas payée" in dialog.left_out.text().replace("\u00a0", " ")
+    assert dialog.draft.field_keys == (dialog.form.value("first_field"),)
+    assert not dialog.form.fields["right"].isVisible()
+    dialog.align_button.click()
+    assert dialog.form.fields["right"].isVisible()
     dialog.reject()
-    settle(page, qtbot)
 
 
 def test_whoever_is_late_with_the_dues_can_be_left_without_a_card(page: MembersPage, qtbot: Any) -> None:

@@ -23,7 +23,7 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.pdf_preview_and_printing import send_to_printer
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved
-from secretariat.ui.widgets.basic_controls import fill_layout, label
+from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
@@ -34,6 +34,7 @@ _DEBOUNCE_MS = 200
 # This many cells render in a third of a second; the preview omits the rest.
 MAX_PREVIEW_CELLS = 400
 _FORM_WIDTH = 330
+_ALIGNMENT_KEYS = ("right", "down", "outlines")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -96,6 +97,7 @@ class LabelSheetDialog(ModalDialog):
         self._target = Path()
         self._today = ""
         self._count = 0
+        self._season = ""
         self._kind = self.settings_key or ("cards" if is_cards else "labels")
         self.form = FormWidget()
         format_options = [
@@ -104,7 +106,7 @@ class LabelSheetDialog(ModalDialog):
             if sheet.is_cards == is_cards
         ]
         choice = ComboField(format_options)
-        choice.activated.connect(self._on_format_changed)
+        choice.activated.connect(self._propose_start_cell)
         self.form.add("sheet", _("Sheet format"), choice, 12)
         self.form.add(
             "start_cell",
@@ -114,12 +116,13 @@ class LabelSheetDialog(ModalDialog):
             check=self._check_start,
             help=_("Cell 1 is at the top left."),
         )
+        self.add_options(self.form)
+        self.align_button = button(_("Correct a shifted print"), "link", compact=True, on=self._start_alignment)
         self.form.add("right", _("Move right (mm)"), MillimetreEdit(), 6)
         self.form.add("down", _("Move down (mm)"), MillimetreEdit(), 6)
         self.form.add_checkbox(
             "outlines", _("Outlines"), text=_("Print the outlines"), span=12, help=_("For a test on plain paper.")
         )
-        self.add_options(self.form)
         self.form.finish()
         saved = self._saved_settings()
         sheet = saved.get(self._kind, default_format)
@@ -131,12 +134,20 @@ class LabelSheetDialog(ModalDialog):
                 "down": float(saved.get("down", 0)),
             }
         )
+        # An offset in force stays in sight: it would spoil the sheets of another printer.
+        if saved.get("right") or saved.get("down"):
+            self.align_button.hide()
+        else:
+            for field in self._list_alignment_fields():
+                field.hide()
         self.page_count_label = label("", "strong", wrap=True)
         self.left_out = label("", "small", tone="warn", wrap=True)
         self.summary_label = label("", "small", wrap=True)
         self.preview = PdfPreview(context.runner)
         holder = Panel("surface", margins=(0, 0, 12, 0))
-        holder.add(self.form, self.summary_label, self.page_count_label, self.left_out, None)
+        holder.add(
+            self.form, self.summary_label, self.page_count_label, self.left_out, row(self.align_button, None), None
+        )
         scroller = ScrollColumn(holder)
         scroller.setFixedWidth(_FORM_WIDTH)
         both = QHBoxLayout()
@@ -149,6 +160,15 @@ class LabelSheetDialog(ModalDialog):
             action_button.clicked.connect(call)
         self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.show_preview)
         self.form.changed.connect(self.on_option_changed)
+
+    def _list_alignment_fields(self) -> list[QWidget]:
+        return [self.form.fields[key] for key in _ALIGNMENT_KEYS]
+
+    def _start_alignment(self) -> None:
+        for field in self._list_alignment_fields():
+            field.show()
+        self.form.focus("right")
+        self.align_button.hide()
 
     # Hooks for subclasses
 
@@ -194,6 +214,7 @@ class LabelSheetDialog(ModalDialog):
         self.left_out.setVisible(bool(missing))
         self.save.setEnabled(bool(count))
         self.print_button.setEnabled(bool(count))
+        self.page_count_label.setVisible(bool(count))
         if count:
             self.show_preview()
 
@@ -288,8 +309,17 @@ class LabelSheetDialog(ModalDialog):
         saved = settings.ui.setdefault("sheets", {}) if settings is not None else {}
         return saved if isinstance(saved, dict) else {}
 
+    def set_season(self, season: str) -> None:
+        """Name the season that is printed, so that a new one starts a new sheet. A cell that was typed stays."""
+        is_proposed = self.form.value("start_cell") == self._next_free_cell(str(self.form.value("sheet")))
+        self._season = season
+        if is_proposed:
+            self._propose_start_cell()
+
     def _next_free_cell(self, sheet: str) -> int:
         """Return the first unused cell of the last partly used sheet of this format, counting from 1."""
+        if self._season and self._saved_settings().get(f"season_{sheet}") != self._season:
+            return 1
         cell = self._saved_settings().get(f"next_{sheet}", 1)
         return (
             cell
@@ -297,7 +327,7 @@ class LabelSheetDialog(ModalDialog):
             else 1
         )
 
-    def _on_format_changed(self) -> None:
+    def _propose_start_cell(self) -> None:
         self.form.set_values({"start_cell": self._next_free_cell(str(self.form.value("sheet")))})
 
     def _save_settings(self) -> None:
@@ -310,6 +340,8 @@ class LabelSheetDialog(ModalDialog):
         if not placement.outlines:
             used = placement.start_cell - 1 + self._count
             self._saved_settings()[f"next_{placement.sheet}"] = used % LABEL_SHEETS[placement.sheet].cell_count + 1
+            if self._season:
+                self._saved_settings()[f"season_{placement.sheet}"] = self._season
 
     def _check_start(self, cell: int) -> tuple[str, str] | None:
         count = LABEL_SHEETS[str(self.form.value("sheet"))].cell_count

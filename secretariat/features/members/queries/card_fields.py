@@ -1,0 +1,62 @@
+"""Load the fields that the association has chosen to print on its membership cards."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.features.association.models import Association
+from secretariat.features.members.models import CustomField
+from secretariat.features.members.queries.custom_fields import load_extra_values
+from secretariat.features.members.queries.dues_options import load_activity_names, load_member_activity_ids
+from secretariat.features.members.rules.extra_fields import format_extra_value
+
+MAX_CARD_FIELDS = 2
+_ACTIVITIES = "activities"
+
+
+def load_card_field_titles(session: Session) -> dict[str, str]:
+    """Load by key the titles of the fields that a card can show. A custom field keeps its key when it is renamed."""
+    titles = {_ACTIVITIES: _("Activities")} if load_activity_names(session) else {}
+    fields = session.scalars(select(CustomField).order_by(CustomField.position, CustomField.id))
+    return titles | {f"custom.{field.id}": field.name for field in fields}
+
+
+def load_chosen_card_fields(session: Session) -> dict[str, str]:
+    """Load by key the titles of the chosen fields that still exist, in printing order."""
+    titles = load_card_field_titles(session)
+    return {key: titles[key] for key in session.scalars(select(Association.card_fields)).one() if key in titles}
+
+
+def load_card_details(session: Session, enrolments: Mapping[int, Collection[int]]) -> dict[int, list[str]]:
+    """Load by party id one line for each chosen field that has a value.
+
+    ``enrolments`` holds the season's activity ids by party id. Other members get the activities of their record.
+    """
+    lines: dict[int, list[str]] = {}
+    for key, title in load_chosen_card_fields(session).items():
+        texts = _load_activity_lines(session, enrolments) if key == _ACTIVITIES else _load_field_lines(session, title)
+        for party_id, text in texts.items():
+            lines.setdefault(party_id, []).append(text)
+    return lines
+
+
+def _load_activity_lines(session: Session, enrolments: Mapping[int, Collection[int]]) -> dict[int, str]:
+    names = load_activity_names(session)
+    taken: dict[int, Collection[int]] = {**load_member_activity_ids(session), **enrolments}
+    return {
+        party_id: ", ".join(name for activity_id, name in names.items() if activity_id in activity_ids)
+        for party_id, activity_ids in taken.items()
+        if activity_ids
+    }
+
+
+def _load_field_lines(session: Session, name: str) -> dict[int, str]:
+    return {
+        party_id: _("{name}: {value}", name=name, value=format_extra_value(values[name]))
+        for party_id, values in load_extra_values(session).items()
+        if values.get(name) not in (None, "")
+    }
