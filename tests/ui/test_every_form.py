@@ -19,8 +19,10 @@ from PySide6.QtWidgets import (
     QDialog,
     QLineEdit,
     QPlainTextEdit,
+    QPushButton,
     QWidget,
 )
+from shiboken6 import isValid
 
 import secretariat.features.bank.ui.line_match_pane
 import secretariat.features.events.ui.registration_and_ticket_forms
@@ -36,10 +38,12 @@ from secretariat.features.bank.ui.statement_and_balance_pane import AccountPane
 from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.committees.ui.shared.officers_dialog import OfficersForm
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
+from secretariat.features.dues.ui.headcounts_view import HeadcountEntryForm
 from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
 from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.dues.ui.payment_form_lines import ChequeLine, OtherMemberLine
 from secretariat.features.dues.ui.scale_amounts_editor import BracketRow
+from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.dues.ui.shared.rates_editor import RateLine
 from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAccountDialog
 from secretariat.features.mail.ui.composer.sender_dialog import ask_missing_sender
@@ -49,12 +53,14 @@ from secretariat.features.member_directory.ui.import_questions import ImportRate
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
+from secretariat.ui.kit.settings_card import RecordEditCard
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
 from secretariat.ui.shell.settings.user_name_language_and_theme import WorkstationSection
 from secretariat.ui.shell.unlock import KeyStepsDialog
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.form_footer import FormFooter
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.discovery import (
     UI,
@@ -74,6 +80,7 @@ from tests.helpers.ui.forms import (
     find_submit_button,
     get_meetings_page,
 )
+from tests.helpers.ui.layout_checks import assert_no_cut_text, assert_within_reach
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle, show_first_page
 
@@ -94,6 +101,8 @@ ELSEWHERE = {
     ask_missing_sender: "test_sender_question.py: the demonstration has its address",
     WorkstationSection: "no button: each field holds as soon as it is chosen",
 }
+# These forms are always on their page, so there is nothing to close.
+NEVER_CLOSED = (RecordEditCard, ScaleView, HeadcountEntryForm)
 MONEY_ELSEWHERE = {
     AccountPane: "test_bank.py: the balance, with a doubled key",
     secretariat.features.bank.ui.line_match_pane._ShareEditor: "test_bank.py: shares, with a double click",
@@ -140,6 +149,31 @@ def money_fields(tab: str) -> set[tuple[FormBuilder, str]]:
     }
 
 
+def list_footer_buttons(form: FormWidget) -> list[QPushButton]:
+    """Return the buttons that end a form, from left to right."""
+    footer = find_submit_button(form).parentWidget()
+    assert isinstance(footer, FormFooter)
+    buttons = [button for button in footer.findChildren(QPushButton) if button.isVisible()]
+    return sorted(buttons, key=lambda button: (button.parentWidget() is footer, button.x()))
+
+
+def assert_usual_buttons(form: FormWidget) -> None:
+    """Assert that a form ends with « Fermer », then its main button, at the bottom right."""
+    *others, close, main = list_footer_buttons(form)
+    assert (close.text(), main) == ("Fermer", find_submit_button(form))
+    assert "Annuler" not in [button.text() for button in others]
+    footer = main.parentWidget()
+    corner = footer.parentWidget().rect().bottomRight() - footer.mapToParent(main.geometry().bottomRight())
+    assert max(corner.x(), corner.y()) < 32
+
+
+def assert_fits(window: MainWindow, form: FormWidget) -> None:
+    frame = find_submit_button(form).parentWidget().parentWidget()
+    assert_no_cut_text(frame, allow_elided=True)
+    assert_within_reach(form.window())
+    assert window.geometry().contains(form.window().geometry())
+
+
 def click_twice(hands: SimulatedUser, form: FormWidget) -> None:
     hands.double_click(find_submit_button(form))
 
@@ -169,6 +203,8 @@ def test_a_form_that_is_sent_twice_records_once(
         QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)  # the form that was there before
         form = find_open_form(opened)
         assert form.property("maker") == f"{form_source.__module__}:{form_source.__qualname__}"
+        if form_source not in NEVER_CLOSED:
+            assert_usual_buttons(form)
         unseen -= set(product([form_source], form.fields))
         last = app.history(limit=1)[0].id
         done: list[str] = []
@@ -222,7 +258,11 @@ def refused(window: MainWindow, hands: SimulatedUser, form: FormWidget) -> None:
 def test_what_is_typed_in_a_form_outlives_echap(
     opened: MainWindow, hands: SimulatedUser, tab: str, is_refused: bool
 ) -> None:
-    """Of every form: what was typed is there again, or whoever leaves is asked; also after it was sent in vain."""
+    """Of every form: what was typed is there again, or whoever leaves is asked; also after it was sent in vain.
+
+    While it is typed in, the form still fits the screen and has the usual buttons.
+    """
+    opened.resize(1366, 688)
     questions: list[str] = []
     opened.context.ask = lambda _parent, title, *_more, **_options: not questions.append(title)
     lost = []
@@ -246,9 +286,15 @@ def test_what_is_typed_in_a_form_outlives_echap(
             complete(opened, form)
             typed = written(field)  # a day with two figures more had to be corrected
             refused(opened, hands, form)
+        hands.wait(400)  # a draft is announced after a pause
+        assert_fits(opened, form)
+        if form_source not in NEVER_CLOSED:
+            assert_usual_buttons(form)
+            assert list_footer_buttons(form)[0].text() == "Effacer la saisie", form_source
         questions.clear()
         hands.press("Esc")
         settle(opened)
+        assert form_source in NEVER_CLOSED or not (isValid(form) and form.isVisible()), form_source
         close_dialogs(opened)
         show_first_page(opened, tab.partition(",")[0])
         settle(opened)
