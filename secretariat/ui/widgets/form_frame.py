@@ -130,7 +130,7 @@ class FormFrame:
         )
 
     def close_after_save(self) -> None:
-        """Delete the draft and close."""
+        """Delete the draft and close. A frame that always gives ``on_done`` need not define it."""
         raise NotImplementedError
 
     def show_error(self, error: UserError) -> None:

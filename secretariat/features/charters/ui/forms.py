@@ -242,7 +242,7 @@ def build_approach_form(
     context: UiContext, charter: CharterRow, lobbying: LobbyingSummary, remove: Callable[[int], object]
 ) -> FormPanel:
     """Build the form that records an approach to an official, above the list of earlier ones."""
-    form = FormWidget()
+    form = FormWidget(context)
     author_edit = build_text_picker(sorted(approach.made_by for approach in lobbying.rows))
     author_edit.set_value(lobbying.rows[0].made_by if lobbying.rows else "")
     form.add_text(

@@ -15,18 +15,16 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.features.dues.rows.deposit_slips_and_batches import DepositSlipRow, PaymentBatchLine
 from secretariat.features.dues.ui.payment_batch_summary import sum_batch_lines
-from secretariat.ui.actions import submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import fill_layout, label
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
+from secretariat.ui.widgets.form_frame import FormFrame
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
-class DepositSlipDialog(ModalDialog):
+class DepositSlipDialog(ModalDialog, FormFrame):
     """Make a slip of those cheques that were in hand on the chosen date; ``created`` carries its row."""
 
     help_page = "remise-cheques"
@@ -43,14 +41,14 @@ class DepositSlipDialog(ModalDialog):
         super().__init__(parent, _("Cheque deposit"), size=QSize(520, 300))
         self._context, self._cheques, self._currency_code = context, cheques, currency_code
         self.deposited_on, self.bank = DateEdit(DateTense.PAST, context.today(), today=context.today), ComboField(banks)
-        self.form, self.summary, self.strip = FormWidget(), label(wrap=True), ResultStrip("bad")
+        self.attach_form(FormWidget(), self._read, self._create)
+        self.summary = label(wrap=True)
         self.form.add("deposited_on", _("Date of the deposit"), self.deposited_on, 6, required=True)
         if len(banks) > 1:
             self.form.add("account_id", _("Bank"), self.bank, 6)
-        fill_layout(self.body, self.form, self.summary, self.strip, None)
+        fill_layout(self.body, self.form, self.summary, self.problems, None)
         self.save_button = self.add_form_buttons(_("Make the slip"), on=self.submit, is_default=True)
         self.form.changed.connect(self._update_summary)
-        self.form.submitted.connect(self.submit)
         self._update_summary()
         self.form.focus("deposited_on")
 
@@ -73,21 +71,12 @@ class DepositSlipDialog(ModalDialog):
                 )
             )
         self.summary.setText("\n".join(lines))
-        self.strip.set_result("bad", "")
 
-    def submit(self) -> None:
-        """Make the slip and close, or show why it was refused."""
+    def _create(self, arguments: tuple[tuple[int, ...], int | None, date]) -> None:
         dues = self._context.opened.dues
-        if (arguments := build_command_from_form(self.form, self._read, on_refused=self._show_error)) is not None:
-            submit_form_command(
-                self._context,
-                self.form,
-                arguments,
-                lambda chosen: dues.create_deposit_slip(*chosen),
-                on_done=self._on_created,
-                on_refused=self._show_error,
-                owner=self,
-            )
+        self.execute_command(
+            self._context, arguments, lambda chosen: dues.create_deposit_slip(*chosen), self._on_created
+        )
 
     def _read(self, values: Mapping[str, Any]) -> tuple[tuple[int, ...], int | None, date]:
         if not (cheques := self._list_cheques()):
@@ -102,7 +91,3 @@ class DepositSlipDialog(ModalDialog):
     def _on_created(self, deposit_slip: DepositSlipRow) -> None:
         self.accept()
         self.created.emit(deposit_slip)
-
-    def _show_error(self, error: UserError) -> None:
-        if not show_field_errors(self.form, error):
-            self.strip.set_result("bad", str(error))

@@ -205,7 +205,7 @@ class HeadcountEntryForm(CardPanel):
             missing=_("Enter a whole number of employees, for example 38."),
         )
         self.note = button(_("Save the headcount"), "primary", icon="check", on=self.submit)
-        self.effect_label = label("", "small")
+        self.effect_label = label("", "small", wrap=True)
         side = wrap_layout(
             column(label(" ", "field"), row(self.note, KeyCap("Return"), None), self.effect_label, None, spacing=4)
         )

@@ -8,7 +8,6 @@ from PySide6.QtCore import QSize, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.money import get_currency
@@ -19,7 +18,7 @@ from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.ui.season_prices_form import SeasonPricesForm, show_price_error
 from secretariat.features.dues.ui.shared.rates_editor import ActivitiesEditor
-from secretariat.ui.actions import act, submit_form_command
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
@@ -34,7 +33,8 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
 )
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
-from secretariat.ui.widgets.form_to_command import build_command_from_form, is_submit_key, show_field_errors
+from secretariat.ui.widgets.form_frame import FormFrame
+from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
@@ -293,7 +293,7 @@ class ActivityPricesDialog(ModalDialog):
             super().reject()
 
 
-class NewRateDialog(ModalDialog):
+class NewRateDialog(ModalDialog, FormFrame):
     """Create a category with one amount. Without ``scale_id``, the caller must keep the line that ``added`` carries."""
 
     help_page = "tarifs"
@@ -302,41 +302,23 @@ class NewRateDialog(ModalDialog):
     def __init__(self, parent: QWidget, context: UiContext, currency: str, scale_id: int | None) -> None:
         super().__init__(parent, _("Add a rate"), size=QSize(520, 300))
         self._context, self._scale_id = context, scale_id
-        self.form, self.strip = FormWidget(), ResultStrip("bad")
+        self.attach_form(FormWidget(), lambda values: Rate(**values), self._add)
         self.form.add_text("name", _("Name of the rate"), missing=_("Give this rate a name."))
         amount = MoneyEdit(currency=get_currency(currency))
         self.form.add("amount", _("Amount"), amount, 6, missing=_("Enter the amount, or 0 if this rate is free."))
         if context.member_kind.has_persons:
             payer = ComboField([(False, _("per person")), (True, _("per household"))])
             self.form.add("is_per_household", _("Per person or per household"), payer, 6)
-        self.form.submitted.connect(self.submit)
-        self.strip.set_result("bad", "")
-        fill_layout(self.body, self.form, self.strip, None)
+        fill_layout(self.body, self.form, self.problems, None)
         self.add_form_buttons(_("Add"), on=self.submit, is_default=True)
         self.enable_draft(context.drafts, "new-rate", self.form)
         self.form.focus("name")
 
-    def submit(self) -> None:
-        """Add the rate and close, or show why it was refused."""
-        rate = build_command_from_form(self.form, lambda values: Rate(**values), on_refused=self._show_error)
-        if rate is None:
-            return
-        dues, scale_id = self._context.opened.dues, self._scale_id
+    def _add(self, rate: Rate) -> None:
+        dues = self._context.opened.dues
 
         def on_added(category_id: int) -> None:
             self.added.emit(ScaleLineRow(category_id=category_id, category=rate.name, amount=rate.amount))
             self.accept()
 
-        submit_form_command(
-            self._context,
-            self.form,
-            rate,
-            lambda new_rate: dues.add_rate(new_rate, scale_id),
-            on_done=on_added,
-            on_refused=self._show_error,
-            owner=self,
-        )
-
-    def _show_error(self, error: UserError) -> None:
-        if not show_field_errors(self.form, error):
-            self.strip.set_result("bad", str(error))
+        self.execute_command(self._context, rate, lambda new_rate: dues.add_rate(new_rate, self._scale_id), on_added)

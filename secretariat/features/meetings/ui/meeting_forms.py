@@ -10,7 +10,6 @@ from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
-from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.association.date_warnings import check_upcoming_date
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
@@ -24,16 +23,14 @@ from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDe
 from secretariat.features.meetings.ui.agenda_item_fields import AgendaItemFields
 from secretariat.features.meetings.ui.labels_and_status_pills import list_meeting_kinds
 from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
-from secretariat.ui.actions import submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.form_frame import FormFrame
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.form_to_command import build_command_from_form
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 _COMMITTEE_KINDS = {
@@ -291,7 +288,7 @@ class DocumentTitleEditor(FormPanel):
 _SIZE = QSize(520, 360)
 
 
-class SecondMeetingDialog(ModalDialog):
+class SecondMeetingDialog(ModalDialog, FormFrame):
     """Ask for the date and time of the second meeting. ``on_called`` receives the new meeting's id."""
 
     def __init__(
@@ -303,9 +300,9 @@ class SecondMeetingDialog(ModalDialog):
         on_called: Callable[[int], Any],
     ) -> None:
         super().__init__(parent, _("Call a second meeting"), detail.title, size=_SIZE)
-        self._context, self._app, self._detail, self._on_called = context, context.opened, detail, on_called
-        self.error_strip = ResultStrip("bad", "")
-        self.error_strip.hide()
+        self._context = context
+        self._app = context.opened
+        self._on_called = on_called
         self.form = FormWidget()
         self.form.add(
             "held_on",
@@ -327,33 +324,17 @@ class SecondMeetingDialog(ModalDialog):
                 wrap=True,
             )
         )
-        fill_layout(self.body, self.form, self.error_strip, None)
+        self.attach_form(self.form, lambda values: CallSecondMeeting(meeting_id=detail.id, **values), self._send)
+        fill_layout(self.body, self.form, self.problems, None)
         self.call = self.add_form_buttons(
-            _("Prepare the second meeting"), icon="calendar", on=self._submit, is_default=True
+            _("Prepare the second meeting"), icon="calendar", on=self.submit, is_default=True
         )
-        self.form.submitted.connect(self._submit)
         held_on = self.form.fields["held_on"].control
         assert isinstance(held_on, QLineEdit)
         held_on.setFocus()
 
-    def _submit(self) -> None:
-        command = build_command_from_form(
-            self.form, lambda values: CallSecondMeeting(meeting_id=self._detail.id, **values), on_refused=self._on_error
-        )
-        if command is not None:
-            submit_form_command(
-                self._context,
-                self.form,
-                command,
-                self._app.planning.call_second_meeting,
-                on_done=self._on_done,
-                on_refused=self._on_error,
-                owner=self,
-            )
-
-    def _on_error(self, error: UserError) -> None:
-        self.error_strip.set_result("bad", str(error))
-        self.error_strip.show()
+    def _send(self, command: CallSecondMeeting) -> None:
+        self.execute_command(self._context, command, self._app.planning.call_second_meeting, self._on_done)
 
     def _on_done(self, meeting_id: int) -> None:
         self.accept()

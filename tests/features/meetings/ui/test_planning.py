@@ -112,7 +112,7 @@ def test_a_second_meeting_is_called_from_the_page(page: MeetingsPage, app: Appli
     dialog.form.set_values({"held_on": date(2027, 7, 1)})
     dialog.call.click()
     settle()
-    assert "avant le samedi 3 juillet 2027" in dialog.error_strip.text.text()
+    assert "avant le samedi 3 juillet 2027" in dialog.problems.accessibleName()
     dialog.form.set_values({"held_on": date(2027, 7, 5)})
     dialog.call.click()
     settle()

@@ -160,6 +160,7 @@ class LabelSheetDialog(ModalDialog):
             action_button.clicked.connect(call)
         self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.show_preview)
         self.form.changed.connect(self.on_option_changed)
+        self.form.submitted.connect(self.save.click)
 
     def _list_alignment_fields(self) -> list[QWidget]:
         return [self.form.fields[key] for key in _ALIGNMENT_KEYS]
