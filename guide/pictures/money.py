@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from PySide6.QtGui import QAction
+
 from guide.scene import Scene, Subject, picture
 from secretariat.core.routes import BankLinesRoute, DuesRoute
 from secretariat.features.accounts_tab.ui.transaction_forms import TransactionForm
@@ -103,7 +105,7 @@ def invoice(scene: Scene) -> Subject:
     campaign = scene.find(SeasonView)
     due = next(row for row in campaign.list.model.rows if row.balance > 0)
     menu = campaign.build_row_menu([due])
-    next(action for action in menu.actions() if action.text().startswith("Émettre")).trigger()
+    next(action for action in menu.findChildren(QAction) if action.text().startswith("Émettre")).trigger()
     scene.wait()
     return scene.window
 

@@ -107,8 +107,9 @@ SETTINGS_SECTIONS: Hook[SectionSpec] = Hook()
 class Menu(enum.Enum):
     """List the menus that features can add to."""
 
-    FILE = enum.auto()
+    LIST = enum.auto()
     ASSOCIATION = enum.auto()
+    SETUP = enum.auto()  # a submenu of « Association »
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

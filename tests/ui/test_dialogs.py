@@ -79,6 +79,7 @@ from secretariat.features.member_directory.ui.merge_dialogs import (
     open_unmerge_dialog,
 )
 from secretariat.features.member_directory.ui.photo_actions import PhotoFolderDialog
+from secretariat.features.member_directory.ui.removal_dialog import RemovalDialog
 from secretariat.features.member_directory.ui.timeline import TimelineEntryDialog
 from secretariat.features.members.rules import Channel
 from secretariat.features.merge.commands import MergeRecords
@@ -288,6 +289,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
         )
     ),
     MergeDialog: on_members(lambda acts, rows: open_merge_dialog(acts.page, *(row.id for row in firms_of(rows)[:2]))),
+    RemovalDialog: on_members(lambda acts, rows: acts.choose_removal(rows[:1])),
     MergeTargetPicker: on_members(lambda acts, rows: acts.merge_with(rows[0])),
     UnmergeDialog: on_members(separation),
     RequestAnnualDuesDialog: lambda window: window.go_to(NewCampaignRoute()),

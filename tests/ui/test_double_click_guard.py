@@ -25,6 +25,7 @@ from secretariat.ui.widgets.basic_controls import button, column, wrap_layout
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.text_list import TextList
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
@@ -178,7 +179,7 @@ def test_a_menu_acts_on_the_row_under_the_pointer_or_says_on_how_many(
         menus = [
             widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QMenu) and widget.isVisible()
         ]
-        shows_count = any(str(count) in action.text() for menu in menus for action in menu.actions())
+        shows_count = any(str(count) in action.text() for menu in menus for action in list_entries(menu))
         assert table.selected_rows() == (row,) or shows_count or not menus
         for menu in menus:
             menu.close()
@@ -319,7 +320,7 @@ def test_the_dues_that_are_listed_are_invoiced_at_once_and_found_by_their_invoic
 ) -> None:
     late = campaign.list.model.shown_rows()
     next(
-        action for action in campaign.build_more_menu().actions() if f"les {len(late)} factures" in action.text()
+        action for action in list_entries(campaign.build_more_menu()) if f"les {len(late)} factures" in action.text()
     ).trigger()
     hands.press("Ctrl+Return")
     assert not opened.context.opened.service(InvoicesService).invoices().rows, "the tax is never guessed"

@@ -265,7 +265,7 @@ def test_what_can_be_held_back_stays_in_sight_until_it_leaves(qtbot: QtBot, app_
 
 def test_the_bulk_bar_takes_the_footers_place_from_two_rows(qtbot: QtBot, app_theme: Theme) -> None:
     foot = ListFooterStack(
-        StatusFooter(), BulkActionBar([("Cartes", "card", lambda: None)], [("Archiver", "", lambda: None)])
+        StatusFooter(), BulkActionBar([("Cartes", "card", lambda: None)], lambda menu: menu.addAction("Archiver"))
     )
     qtbot.addWidget(foot)
     foot.footer.set_texts("184 adhérents", "2\u202f891 emplois représentés")

@@ -32,6 +32,7 @@ from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.screens import SCREENS, ensure_bank_statement, get_app, show
 from tests.helpers.ui.windows import settle
 
@@ -178,8 +179,8 @@ class Walk:
         use()
         settle(self.window)
         if isinstance(menu := QApplication.activePopupWidget(), QMenu):
-            items = [item.text() for item in menu.actions() if item.isEnabled() and item.text() and not item.menu()]
-            self.faults += list_unexplained(self._name, menu.actions(), self.reason)
+            items = [item.text() for item in list_entries(menu) if item.isEnabled()]
+            self.faults += list_unexplained(self._name, list_entries(menu), self.reason)
             menu.close()
             for text in items:
                 if (type(self.screen), text) not in self._used:
@@ -196,7 +197,7 @@ class Walk:
     def _choose(self, open_menu: Callable[[], object], text: str) -> None:
         open_menu()
         if isinstance(menu := QApplication.activePopupWidget(), QMenu):
-            items = [item for item in menu.actions() if item.text() == text]
+            items = [item for item in list_entries(menu) if item.text() == text]
             menu.close()
             for item in items[:1]:
                 item.trigger()

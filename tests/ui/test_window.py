@@ -214,7 +214,7 @@ def test_keys_are_shown_by_their_french_names(window: MainWindow) -> None:
 def test_menus_are_french_and_their_mnemonics_are_unique(window: MainWindow) -> None:
     bar = window.menuBar()
     titles = [action.text().replace("&", "") for action in bar.actions()]
-    assert titles == ["Fichier", "Édition", "Affichage", "Association", "Aide"]
+    assert titles == ["Fichier", "Édition", "Liste", "Affichage", "Association", "Aide"]
     for where, actions in [("the bar", bar.actions()), *_submenus(bar.actions())]:
         letters = Counter(_mnemonic(action.text()) for action in actions if action.text())
         assert [letter for letter, count in letters.items() if letter and count > 1] == [], where

@@ -153,7 +153,7 @@ MENU_ENTRIES.add(
     FEATURE,
     MenuEntry(
         name="show_users",
-        menu=Menu.ASSOCIATION,
+        menu=Menu.SETUP,
         text=N_("&Users…"),
         route=UsersRoute(),
         keywords=N_("roles rights access permissions volunteers"),
@@ -164,7 +164,7 @@ MENU_ENTRIES.add(
     FEATURE,
     MenuEntry(
         name="show_association",
-        menu=Menu.ASSOCIATION,
+        menu=Menu.SETUP,
         text=N_("&Association…"),
         route=IdentitySettingsRoute(),
         keywords=N_("name address seat logo IBAN delays"),
@@ -175,7 +175,7 @@ MENU_ENTRIES.add(
     FEATURE,
     MenuEntry(
         name="show_features",
-        menu=Menu.ASSOCIATION,
+        menu=Menu.SETUP,
         text=N_("&Features…"),
         route=FeatureSettingsRoute(),
         keywords=N_("switch on off enable hide options modules"),

@@ -292,7 +292,7 @@ MENU_ENTRIES.add(
     FEATURE,
     MenuEntry(
         name="show_statutes",
-        menu=Menu.ASSOCIATION,
+        menu=Menu.SETUP,
         text=N_("&Statutes…"),
         route=StatutesRoute(),
         keywords=N_("your our rules quorum votes"),

@@ -89,7 +89,7 @@ MENU_ENTRIES.add(
     FEATURE,
     MenuEntry(
         name="import_members",
-        menu=Menu.FILE,
+        menu=Menu.LIST,
         text=N_("&Import members…"),
         route=MembersImportRoute(),
         keys=("Ctrl+I",),

@@ -11,19 +11,19 @@ from secretariat.core.roles import Permission
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 MenuItem = tuple[str, Callable[[], object], bool | Permission]
-"""Menu item: (label, callback, whether it is enabled or the permission that it needs)."""
+"""Menu item: (label, callback, whether it applies or the permission that it needs)."""
 
 
-def build_grouped_menu(owner: QWidget, *groups: Sequence[MenuItem]) -> QMenu:
-    """Build a menu from groups of items, with separators between the groups."""
+def build_grouped_menu(owner: QWidget, *groups: Sequence[MenuItem]) -> PlainMenu:
+    """Build a menu from the items that apply, with separators between the groups."""
     menu = PlainMenu(owner)
     menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
     for group in groups:
         for text, call, condition in group:
-            if isinstance(condition, bool):
-                menu.addAction(text, call).setEnabled(condition)
-            else:
+            if not isinstance(condition, bool):
                 menu.addAction(text, call, needs=condition)
+            elif condition:
+                menu.addAction(text, call)
         menu.addSeparator()
     return menu
 

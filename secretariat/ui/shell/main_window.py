@@ -143,7 +143,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         header.notices_pressed.connect(lambda: self.show_settings("history"))
         header.search_requested.connect(self.find_everywhere)
         header.show_actor(self.settings.actor)
-        self.menus = Menus(self, self._find_menu_refusal)
+        self.menus = Menus(self, self._find_menu_refusal, self._applies_to_page)
         self.menuBar().hide()
         self._fill_menus()
 
@@ -381,7 +381,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
     def _fill_menus(self) -> None:
         from secretariat.core.routes import HandoverRoute
         from secretariat.hookspecs.window import Menu
-        from secretariat.ui.shell.main_window_menus import MenuAction, MenuChoice
+        from secretariat.ui.shell.main_window_menus import MenuAction, MenuChoice, MenuGroup
         from secretariat.ui.shell.tabs import get_tab_label, list_tabs
 
         anytime = partial(MenuAction, needs_association=False)
@@ -408,14 +408,13 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
                 self.opening.connect_to_server,
                 keywords=_("postgresql database office network move together"),
             ),
-            MenuAction(
-                "hand_over",
-                _("H&and over…"),
-                partial(self.go_to, HandoverRoute()),
-                keywords=_("successor next secretary treasurer leave handover note pass on"),
-            ),
             None,
-            *self._list_feature_actions(Menu.FILE),
+            MenuAction("close_association", _("&Close the association"), self.close_association, ("Ctrl+W",)),
+            None,
+            anytime("close", _("&Quit"), self.close, ("Ctrl+Q",)),
+        )
+        list_menu = (
+            *self._list_feature_actions(Menu.LIST),
             MenuAction(
                 "export_list",
                 _("&Export the list shown…"),
@@ -431,16 +430,6 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
                 _("mail merge addresses contacts word excel"),
             ),
             MenuAction("print_list", _("&Print the list shown…"), self.print_list, ("Ctrl+P",), _("paper pdf")),
-            None,
-            MenuAction(
-                "show_backups",
-                _("&Backups…"),
-                partial(self.show_settings, "backups"),
-                keywords=_("copy save restore stick safety file"),
-            ),
-            MenuAction("close_association", _("&Close the association"), self.close_association, ("Ctrl+W",)),
-            None,
-            anytime("close", _("&Quit"), self.close, ("Ctrl+Q",)),
         )
         edit_menu = (
             MenuAction("undo", _("&Undo"), self.undo, ("Ctrl+Z",), shown_by="show_history"),
@@ -464,7 +453,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         schemes = (("system", _("As the &system")), ("light", _("&Light")), ("dark", _("&Dark")))
         sizes = ((100, _("&Normal")), (112, _("&Large (112 %)")), (125, _("&Very large (125 %)")))
         languages = [(code, f"&{name}") for code, name in list_languages().items()]
-        view_menu = (
+        destinations = (
             *(
                 MenuAction(
                     f"tab:{tab}",
@@ -478,10 +467,12 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             MenuAction(
                 "previous_part", _("&Previous page of the tab"), self.previous_part, ("Ctrl+Shift+Tab", "Ctrl+PgUp")
             ),
-            None,
-            MenuAction("refresh", _("Re&fresh"), self.refresh, ("F5",)),
             MenuAction("next_area", _("Next &area"), self.next_area, ("F6",)),
             MenuAction("previous_area", _("Pre&vious area"), self.previous_area, ("Shift+F6",)),
+        )
+        view_menu = (
+            MenuGroup(_("&Go to"), destinations),
+            MenuAction("refresh", _("Re&fresh"), self.refresh, ("F5",)),
             None,
             MenuChoice(_("&Theme"), schemes, self.settings.theme, self.choose_theme),
             MenuChoice(_("Te&xt size"), sizes, self.settings.text_size, self.choose_text_size),
@@ -489,7 +480,20 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         )
         association_menu = (
             *self._list_feature_actions(Menu.ASSOCIATION),
+            MenuAction(
+                "hand_over",
+                _("H&and over…"),
+                partial(self.go_to, HandoverRoute()),
+                keywords=_("successor next secretary treasurer leave handover note pass on"),
+            ),
             None,
+            MenuGroup(_("Set &up"), self._list_feature_actions(Menu.SETUP)),
+            MenuAction(
+                "show_backups",
+                _("&Backups…"),
+                partial(self.show_settings, "backups"),
+                keywords=_("copy save restore stick safety file"),
+            ),
             MenuAction(
                 "show_history",
                 _("&History…"),
@@ -514,12 +518,19 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             [
                 (_("&File"), file_menu),
                 (_("&Edit"), edit_menu),
+                (_("&List"), list_menu),
                 (_("&View"), view_menu),
                 (_("&Association"), association_menu),
                 (_("&Help"), help_menu),
             ]
         )
         self.menus.enable(has_association=self.context.app is not None)
+
+    def _applies_to_page(self, entry: MenuAction) -> bool:
+        """Return False for an action on records that the page shown does not implement."""
+        if not self.page_key or entry.name not in ("new_record", "edit_record", "repeat_record"):
+            return True
+        return getattr(type(self.current_page()), entry.name) is not getattr(Page, entry.name)
 
     def _find_menu_refusal(self, entry: MenuAction) -> str:
         page_action = getattr(self.current_page(), entry.name, None) if self.page_key else None

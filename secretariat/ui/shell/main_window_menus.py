@@ -47,15 +47,29 @@ class MenuChoice:
     choose: Callable[[Any], object]
 
 
-MenuLayout = Sequence[tuple[str, Sequence[MenuAction | MenuChoice | QMenu | None]]]
+@dataclass(frozen=True, slots=True)
+class MenuGroup:
+    """Describe a submenu of actions."""
+
+    title: str
+    entries: Sequence[MenuAction]
+
+
+MenuContents = Sequence[MenuAction | MenuChoice | MenuGroup | QMenu | None]
+MenuLayout = Sequence[tuple[str, MenuContents]]
 """The title and entries of each menu; None is a separator."""
 
 
 class Menus:
     """Hold a window's menus and their actions, by name."""
 
-    def __init__(self, window: QMainWindow, find_refusal: Callable[[MenuAction], str]) -> None:
-        self._window, self._find_refusal = window, find_refusal
+    def __init__(
+        self, window: QMainWindow, find_refusal: Callable[[MenuAction], str], applies: Callable[[MenuAction], bool]
+    ) -> None:
+        self._window = window
+        self._find_refusal = find_refusal
+        self._applies = applies
+        self._hidden_actions: list[QAction] = []  # only while their menu is open, since hiding disables a shortcut
         self.actions: dict[str, QAction] = {}
         self.recent = QMenu(_("&Recent"), window)
         self._menus: list[QMenu] = []
@@ -69,21 +83,38 @@ class Menus:
             menu.deleteLater()
         self._menus, self._entries, self._choices = [], [], []
         for title, entries in layout:
-            menu = self._window.menuBar().addMenu(title)
-            self._menus.append(menu)
-            menu.aboutToShow.connect(partial(self._disable_forbidden_actions, menu))
-            menu.aboutToHide.connect(partial(self._enable_forbidden_actions, menu))
-            for entry in entries:
-                if entry is None:
-                    menu.addSeparator()
-                elif isinstance(entry, MenuAction):
-                    self._add_action(menu, entry)
-                elif isinstance(entry, MenuChoice):
-                    self._add_choice(menu, entry)
-                else:
-                    menu.addMenu(entry)
+            self._fill_menu(self._window.menuBar().addMenu(title), entries)
         for name in self.actions.keys() - {entry.name for _title, entry in self._entries}:
             self._window.removeAction(self.actions.pop(name))
+
+    def _fill_menu(self, menu: QMenu, entries: MenuContents) -> None:
+        self._menus.append(menu)
+        menu.aboutToShow.connect(partial(self._hide_inapplicable_actions, menu))
+        menu.aboutToShow.connect(partial(self._disable_forbidden_actions, menu))
+        menu.aboutToHide.connect(self._restore_hidden_actions)
+        menu.aboutToHide.connect(partial(self._enable_forbidden_actions, menu))
+        for entry in entries:
+            if entry is None:
+                menu.addSeparator()
+            elif isinstance(entry, MenuAction):
+                self._add_action(menu, entry)
+            elif isinstance(entry, MenuChoice):
+                self._add_choice(menu, entry)
+            elif isinstance(entry, MenuGroup):
+                self._fill_menu(menu.addMenu(entry.title), entry.entries)
+            else:
+                menu.addMenu(entry)
+
+    def _hide_inapplicable_actions(self, menu: QMenu) -> None:
+        self._restore_hidden_actions()
+        for title, entry in self._entries:
+            if title == menu.title() and not self._applies(entry):
+                self.actions[entry.name].setVisible(False)
+                self._hidden_actions.append(self.actions[entry.name])
+
+    def _restore_hidden_actions(self) -> None:
+        while self._hidden_actions:
+            self._hidden_actions.pop().setVisible(True)
 
     def _disable_forbidden_actions(self, menu: QMenu) -> None:
         """Disable the forbidden actions only while their menu is open, since a disabled shortcut cannot say why."""
@@ -120,16 +151,18 @@ class Menus:
             self._choices.append((menu.title(), choice.title, action))
 
     def enable(self, *, has_association: bool) -> None:
-        """Enable or disable the actions that need an open association."""
+        """Offer or hide the actions that need an open association, and the menus that hold no others."""
         for _title, entry in self._entries:
-            self.actions[entry.name].setEnabled(has_association or not entry.needs_association)
+            self.actions[entry.name].setVisible(has_association or not entry.needs_association)
+        for menu in reversed(self._menus):  # submenus first
+            menu.menuAction().setVisible(not menu.isEmpty())
 
     def show_recent(self, files: list[str], open_file: Callable[[str], object]) -> None:
         """Fill the « Recent » submenu with recently opened files."""
         self.recent.clear()
         for file in files:
             _connect(self.recent.addAction(format_recent_target(file).replace("&", "&&")), partial(open_file, file))
-        self.recent.setEnabled(bool(files))
+        self.recent.menuAction().setVisible(bool(files))
 
     def list_commands(self) -> list[MenuCommand]:
         """List the enabled entries for the global search, apart from the one that opens it."""

@@ -268,10 +268,10 @@ class BulkActionBar(QFrame):
     def __init__(
         self,
         actions: Sequence[tuple[str, str, Callable[[], Any]]],
-        others: Sequence[tuple[str, str, Callable[[], Any]]] = (),
+        fill_menu: Callable[[PlainMenu], object],
         parent: QWidget | None = None,
     ) -> None:
-        """Create the bar. ``actions`` and ``others`` are (text, icon, callback) tuples."""
+        """Create the bar. ``actions`` are (text, icon, callback); ``fill_menu`` runs whenever the menu opens."""
         super().__init__(parent)
         self.setProperty("panel", "inverse")
         self.setFixedHeight(48)
@@ -279,25 +279,25 @@ class BulkActionBar(QFrame):
         self._actions = [self._button(text, name, call) for text, name, call in actions]
         layout = row(self.count, 8, *self._actions, spacing=6, margins=(16, 0, 12, 0))
         self.setLayout(layout)
-        if others:
-            more = QPushButton(_("Other actions"))
-            more.setProperty("kind", "inverse")
-            more.setLayoutDirection(Qt.LayoutDirection.RightToLeft)
-            set_icon(more, "down")
-            self._menu = PlainMenu(more)
-            self.set_other_actions(others)
-            more.setMenu(self._menu)
-            layout.addWidget(more)
+        more = QPushButton(_("Other actions"))
+        more.setProperty("kind", "inverse")
+        more.setLayoutDirection(Qt.LayoutDirection.RightToLeft)
+        set_icon(more, "down")
+        self._fill_menu = fill_menu
+        self._menu = PlainMenu(more)
+        self._menu.aboutToShow.connect(self._refill_menu)
+        more.setMenu(self._menu)
+        layout.addWidget(more)
         layout.addStretch(1)
         clear, cap = self._button(_("Deselect all"), "", self.clear_requested.emit), KeyCap("Esc", inverse=True)
         fill_layout(layout, clear, cap)
         self._hide_order = (cap, *reversed(self._actions), clear)
 
-    def set_other_actions(self, others: Sequence[tuple[str, str, Callable[[], Any]]]) -> None:
-        """Replace the entries of « Autres actions », in a bar that was created with some."""
+    def _refill_menu(self) -> None:
+        for submenu in self._menu.findChildren(PlainMenu):
+            submenu.deleteLater()
         self._menu.clear()
-        for text, _name, call in others:
-            self._menu.addAction(text, call)
+        self._fill_menu(self._menu)
 
     def set_count(self, text: str) -> None:
         """Set the selection summary: « 4 adhérents sélectionnés »."""

@@ -141,6 +141,7 @@ from tests.helpers.ui.forms import (
 )
 from tests.helpers.ui.grants import grants, pick_expense
 from tests.helpers.ui.mail_page import SENDER, write_to
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.rare_forms import RARE
 from tests.helpers.ui.signing_steps import header_of
 from tests.helpers.ui.trainings import find_training, open_first_half_day
@@ -220,7 +221,7 @@ def instalments(window: MainWindow) -> None:
     page = window.current_page()
     assert isinstance(page, DuesPage)
     menu = page.debts.build_row_menu(page.debts.list.table.current_row())
-    next(action for action in menu.actions() if action.text() == "Payer en plusieurs fois…").trigger()
+    next(action for action in list_entries(menu) if action.text() == "Payer en plusieurs fois…").trigger()
 
 
 def duplicate_a_training(window: MainWindow) -> None:
@@ -252,7 +253,7 @@ def an_invoice(window: MainWindow) -> None:
     page = window.current_page()
     assert isinstance(page, DuesPage)
     menu = page.season.build_row_menu((page.season.list.table.current_row(),))
-    next(action for action in menu.actions() if action.text() == "Émettre la facture…").trigger()
+    next(action for action in list_entries(menu) if action.text() == "Émettre la facture…").trigger()
 
 
 def unlocking(window: MainWindow) -> None:

@@ -74,6 +74,7 @@ from tests.helpers.ui.forms import (
 )
 from tests.helpers.ui.gift_forms import GIFT_OPENERS
 from tests.helpers.ui.grants import grants
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.project_forms import show_project
 from tests.helpers.ui.windows import settle
 
@@ -104,7 +105,9 @@ def _make_due_opener(verb: str, *, is_invoiced: bool = False) -> WindowAction:
             )
             settle(window)
         view.list.table.select_id(member.id)
-        next(action for action in view.build_row_menu((member,)).actions() if action.text().startswith(verb)).trigger()
+        next(
+            action for action in list_entries(view.build_row_menu((member,))) if action.text().startswith(verb)
+        ).trigger()
 
     return opener
 

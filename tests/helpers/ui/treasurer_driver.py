@@ -18,6 +18,7 @@ from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.card_figure import CardFigure
 from secretariat.ui.widgets.table_model import RowTableModel
+from tests.helpers.ui.menus import click_entry, list_entries
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 READ_MS = 600  # time that a user needs to read a screen
@@ -121,8 +122,8 @@ class Treasurer:
         """Click the item of the open menu that starts with ``prefix``."""
         menu = QApplication.activePopupWidget()
         assert isinstance(menu, QMenu)
-        (action,) = (item for item in menu.actions() if simplify_amounts(item.text()).startswith(prefix))
-        self.hands.click(menu, menu.actionGeometry(action).center())
+        (action,) = (item for item in list_entries(menu) if simplify_amounts(item.text()).startswith(prefix))
+        click_entry(self.hands, menu, action)
         self.hands.wait(READ_MS)
 
     def click_and_agree(self, prefix: str, verb: str) -> str:

@@ -337,11 +337,14 @@ class AccountingExportView(Page):
         if accounts is not None:
             is_locked = accounts.locked_until is not None and accounts.locked_until >= accounts.span.first_on
             unlock = menu.addAction(_("Unlock…"), partial(open_unlock_dialog, self, accounts))
-            unlock.setEnabled(is_locked)
+            unlock.setVisible(is_locked)
             menu.addAction(_("Account numbers") + "…", partial(open_account_numbers_dialog, self, accounts))
+            exports = menu.add_group(_("Earlier files"))
             for export in {file.digest: file for file in accounts.files}.values():
                 label = _("Save the file of {date} again…", date=format_short_date(export.made_on))
-                menu.addAction(label, partial(self._save_previous_export, build_archive_name(accounts), export.digest))
+                exports.addAction(
+                    label, partial(self._save_previous_export, build_archive_name(accounts), export.digest)
+                )
         return menu
 
     def _save_previous_export(self, name: str, digest: str) -> None:

@@ -257,10 +257,7 @@ class ChartersPage(Page):
                     lambda: self.context.go_to(RequestSignaturesRoute(self.charter.id, (*self.ticked_ids,))),
                 ),
             ],
-            [
-                (_("Print the text to sign"), "printer", lambda: self.print_signing_forms((*self.ticked_ids,))),
-                (_("Print the certificates"), "printer", lambda: self.print_certificates((*self.ticked_ids,))),
-            ],
+            self._fill_bulk_menu,
         )
         self.list.add(self.bulk)
         self.bulk.hide()
@@ -469,18 +466,13 @@ class ChartersPage(Page):
         """Build the menu that edits, prints and deletes the charter's editions."""
         charter = self.charter
         attach = partial(self._charters.attach_document, charter.edition.id)
-        print_items = [
-            (format_edition(edition), partial(self.print_edition, edition), True)
-            for edition in reversed(charter.editions)
-        ]
         digest = charter.edition.digest or ""
-        return build_grouped_menu(
+        menu = build_grouped_menu(
             self,
             [
                 (_("Correct the text"), partial(self.edit_charter, is_correction=True), True),
                 (_("New version"), partial(self.edit_charter, is_correction=False), True),
             ],
-            print_items,
             [
                 (
                     _("Attach the formatted text…"),
@@ -497,6 +489,15 @@ class ChartersPage(Page):
                 ),
             ],
         )
+        printing = menu.add_group(_("Print"))
+        for edition in reversed(charter.editions):
+            printing.addAction(format_edition(edition), partial(self.print_edition, edition))
+        return menu
+
+    def _fill_bulk_menu(self, menu: QMenu) -> None:
+        ids = tuple(self.ticked_ids)
+        menu.addAction(_("Print the text to sign"), partial(self.print_signing_forms, ids))
+        menu.addAction(_("Print the certificates"), partial(self.print_certificates, ids))
 
     def build_publish_menu(self) -> QMenu:
         """Build the menu for the public list, the website export and the certificates."""

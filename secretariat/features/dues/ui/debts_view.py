@@ -807,8 +807,8 @@ class DebtsView(QWidget):
             lambda: ask_and_mark_paid(self, self._context, party_ids, choices=DEBT_CHOICES),
             needs=Permission.MONEY,
         )
-        mark_paid.setEnabled(self.inspector.pay.isEnabled() and all(row.is_for_dues for row in rows))
-        menu.addAction(pgettext("dues", "Remind"), self._remind).setEnabled(any(row.late for row in rows))
+        mark_paid.setVisible(self.inspector.pay.isEnabled() and all(row.is_for_dues for row in rows))
+        menu.addAction(pgettext("dues", "Remind"), self._remind).setVisible(any(row.late for row in rows))
         return menu
 
     def build_row_menu(self, row: DebtRow) -> QMenu:
@@ -823,10 +823,9 @@ class DebtsView(QWidget):
             menu.addAction(
                 _("Give notice") if row.level is ReminderLevel.NOTICE else pgettext("dues", "Remind"), self._remind
             )
+        dues_menu = menu.add_group(pgettext("menu", "Dues"))
         for due in reversed(row.dues):
-            due_menu = menu if len(row.dues) == 1 else PlainMenu(f"{due.label} · {due.reference}", menu)
-            if due_menu is not menu:
-                menu.addMenu(due_menu)
+            due_menu = dues_menu if len(row.dues) == 1 else dues_menu.add_group(f"{due.label} · {due.reference}")
             actions = build_due_actions(
                 due, self.column_context.currency, self.column_context.today, self._context, self._open_form
             )

@@ -361,7 +361,7 @@ class PaymentBatchView(QWidget):
         menu.addAction(f"{self.row.income_link.text()}\tAlt+D", self.row.add_income, needs=Permission.MONEY)
         menu.addAction(
             f"{self.row.defer_link.text()}\tAlt+P", self.row.defer_deposit, needs=Permission.MONEY
-        ).setEnabled(self.is_cheques)
+        ).setVisible(self.is_cheques)
         if not self.row.cheques_link.isHidden():
             menu.addAction(self.row.cheques_link.text(), self.row.add_cheque, needs=Permission.MONEY)
         self.total.fill_menu(menu)

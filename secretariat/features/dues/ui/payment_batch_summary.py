@@ -472,18 +472,20 @@ class PaymentBatchSummary(QObject):
         if (batch := self._batch) is None:
             return
         menu.addSeparator()
+        cheques = menu.add_group(_("Cheques kept"))
         for cheque in batch.waiting.kept[:_MAX_HELD_CHEQUES]:
             text = f"{cheque.name} · {format_held_cheque(cheque, batch.on, batch.currency)}"
-            menu.addAction(text, partial(self.payment_requested.emit, cheque.number))
+            cheques.addAction(text, partial(self.payment_requested.emit, cheque.number))
+        slips = menu.add_group(_("Deposit slips"))
         for deposit_slip in batch.deposit_slips:
-            menu.addSeparator()
-            menu.addAction(
+            slips.addSeparator()
+            slips.addAction(
                 format_reprint_label(deposit_slip),
                 partial(self.reprint_requested.emit, deposit_slip),
                 needs=Permission.MONEY,
             )
             if not deposit_slip.is_matched:
-                menu.addAction(
+                slips.addAction(
                     format_undo_deposit_label(deposit_slip),
                     partial(self.undo_requested.emit, deposit_slip),
                     needs=Permission.MONEY,

@@ -533,12 +533,15 @@ class SeasonView(QWidget):
 
     def build_row_menu(self, members: Sequence[SeasonMemberRow]) -> QMenu:
         """Build the context menu of the selected members."""
-        return _fill_menu(
-            self.list.table.create_context_menu(members),
-            self._list_payment_actions(members),
-            self._list_enrolment_actions(members),
-            self._list_due_actions(members),
+        menu = self.list.table.create_context_menu(members)
+        _fill_menu(menu, self._list_payment_actions(members), self._list_enrolment_actions(members))
+        menu.addSeparator()
+        _fill_menu(
+            menu.add_group(pgettext("menu", "Dues")), self._list_due_actions(members), self._list_extra_actions(members)
         )
+        if len(members) == 1:
+            menu.addAction(_("Open the member"), partial(self._context.go_to, MemberRoute(members[0].id)))
+        return menu
 
     def _list_payment_actions(self, members: Sequence[SeasonMemberRow]) -> list[DueMenuAction]:
         actions: list[DueMenuAction] = []
@@ -558,24 +561,21 @@ class SeasonView(QWidget):
                 (_("Invite to renew"), partial(self._invite_to_renew, to_renew)),
                 (_("Record the departure…"), self.record_departures),
             ]
-        if cancelled := [member for member in members if member.is_cancelled and not member.has_left]:
-            actions.append((_("Request again…"), partial(self._enrol, cancelled)))
         if len(members) == 1 and members[0].is_enrolled:
             actions.append((_("Change the enrolment…"), partial(self._change_enrolment, members[0])))
-        if members and not self.season.is_over:
-            actions.append((_("Discount…"), self.give_discount))
         return actions
 
     def _list_due_actions(self, members: Sequence[SeasonMemberRow]) -> list[DueMenuAction]:
         actions: list[DueMenuAction] = []
+        if cancelled := [member for member in members if member.is_cancelled and not member.has_left]:
+            actions.append((_("Request again…"), partial(self._enrol, cancelled)))
+        if members and not self.season.is_over:
+            actions.append((_("Discount…"), self.give_discount))
         dues = [due for due in _list_dues(members) if not due.is_cancelled]
         if dues and len(members) == 1:
             actions += build_due_actions(dues[0], self.season.currency, self.season.on, self._context, self._open_form)
         elif dues:
             actions.append((_("Cancel the dues…"), partial(self._cancel_dues, members)))
-        actions += self._list_extra_actions(members)
-        if len(members) == 1:
-            actions.append((_("Open the member"), partial(self._context.go_to, MemberRoute(members[0].id))))
         return actions
 
     def _list_extra_actions(self, members: Sequence[SeasonMemberRow]) -> list[DueMenuAction]:
@@ -593,7 +593,9 @@ class SeasonView(QWidget):
         if self._season is None:
             return _fill_menu(PlainMenu(self), output)
         extra = self._list_extra_actions(self.list.model.shown_rows())
-        return _fill_menu(PlainMenu(self), output, self._list_letter_actions(), extra, self._list_season_actions())
+        menu = PlainMenu(self)
+        _fill_menu(menu.add_group(_("Documents")), self._list_letter_actions(), extra)
+        return _fill_menu(menu, output, self._list_season_actions())
 
     def _list_letter_actions(self) -> list[DueMenuAction]:
         year = self.season.year

@@ -272,35 +272,39 @@ class MeetingActions(QObject):
             menu.addAction(_("New meeting"), self.create_requested.emit, needs=Permission.SECRETARIAT)
             return menu
         is_over = detail.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
-        menu.addAction(_("Edit the meeting"), self.edit_requested.emit, needs=Permission.SECRETARIAT).setEnabled(
+        menu.addAction(_("Edit the meeting"), self.edit_requested.emit, needs=Permission.SECRETARIAT).setVisible(
             not is_over
         )
+        steps = menu.add_group(_("Steps"))
         if not detail.is_informal:
-            menu.addAction(_("Electoral roll"), lambda: self.step_requested.emit(MeetingStep.ROLL))
-        self._add_mailings_menu(menu, detail)
-        menu.addAction(_("Attendance"), lambda: self.step_requested.emit(MeetingStep.ATTEND))
+            steps.addAction(_("Electoral roll"), lambda: self.step_requested.emit(MeetingStep.ROLL))
+        steps.addAction(_("Attendance"), lambda: self.step_requested.emit(MeetingStep.ATTEND))
         for tool in MEETING_TOOLS.enabled(self._context.features):
             if tool.applies_to(detail):
-                menu.addAction(_(tool.title), partial(self.open_tool, tool))
+                steps.addAction(_(tool.title), partial(self.open_tool, tool))
         minutes_label = _("Meeting notes") if detail.has_short_minutes else _("Minutes")
-        menu.addAction(minutes_label, lambda: self.step_requested.emit(MeetingStep.MINUTES))
+        steps.addAction(minutes_label, lambda: self.step_requested.emit(MeetingStep.MINUTES))
         if (
             detail.kind not in ASSEMBLIES
             and detail.minutes_state is MinutesState.NONE
             and detail.state in _BEFORE_MINUTES
         ):
             other_label = _("Write formal minutes") if detail.has_short_minutes else _("Write simple meeting notes")
-            menu.addAction(other_label, partial(self._choose_minutes_kind, detail))
-        menu.addAction(_("Decisions of the meeting"), lambda: self.step_requested.emit(MeetingStep.DECISIONS))
-        menu.addSeparator()
+            steps.addAction(other_label, partial(self._choose_minutes_kind, detail))
+        steps.addAction(_("Decisions of the meeting"), lambda: self.step_requested.emit(MeetingStep.DECISIONS))
+        convocations = menu.add_group(_("Convocations"))
+        self._add_mailings_menu(convocations, detail)
         if detail.to_send_count:
-            menu.addAction(_("Mark the convocations as sent…"), lambda: self.step_requested.emit(MeetingStep.CONVENE))
+            convocations.addAction(
+                _("Mark the convocations as sent…"), lambda: self.step_requested.emit(MeetingStep.CONVENE)
+            )
         elif detail.state is MeetingState.DRAFT and detail.convened_on is None:
-            menu.addAction(_("Mark as already convened…"), self.record_convened)
+            convocations.addAction(_("Mark as already convened…"), self.record_convened)
         elif detail.convened_on and not detail.issued_count and detail.minutes_state not in LOCKED_MINUTES:
-            menu.addAction(_("Correct the convocation date…"), self.record_convened)
+            convocations.addAction(_("Correct the convocation date…"), self.record_convened)
         elif detail.state is MeetingState.CONVENED and detail.issued_count:
-            menu.addAction(_("Send a corrected convocation…"), self.compose_corrected_convocation)
+            convocations.addAction(_("Send a corrected convocation…"), self.compose_corrected_convocation)
+        menu.addSeparator()
         if not is_over and not awaits_closing(detail.state, detail.minutes_state):
             held = menu.addAction(
                 _("Mark as held"), lambda: self.end_meeting(MeetingState.CLOSED), needs=Permission.SECRETARIAT
@@ -310,9 +314,8 @@ class MeetingActions(QObject):
                 lambda: self.end_meeting(MeetingState.QUORUM_FAILED),
                 needs=Permission.SECRETARIAT,
             )
-            failed.setVisible(detail.shows_quorum)
-            for action in (held, failed):
-                action.setEnabled(detail.held_on <= detail.today)
+            held.setVisible(detail.held_on <= detail.today)
+            failed.setVisible(held.isVisible() and detail.shows_quorum)
             menu.addAction(
                 _("Cancel the meeting"), lambda: self.end_meeting(MeetingState.CANCELLED), needs=Permission.SECRETARIAT
             )
@@ -322,7 +325,7 @@ class MeetingActions(QObject):
         menu.addAction(_("Add the deadlines to my calendar…"), self.export_calendar)
         second = self._view.plan.second if self._view.plan is not None else None
         if second is not None and second.meeting_id is None:
-            menu.addAction(_("Call a second meeting…"), self.call_second_meeting)
+            convocations.addAction(_("Call a second meeting…"), self.call_second_meeting)
         return menu
 
     @needs(Permission.SECRETARIAT)

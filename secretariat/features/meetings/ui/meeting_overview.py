@@ -328,15 +328,15 @@ class AgendaList(TextList):
                 _("Resolution and voting rule…"),
                 lambda: self.resolution_requested.emit(row),
                 needs=Permission.SECRETARIAT,
-            ).setEnabled(not self._is_fixed)
+            ).setVisible(not self._is_fixed)
             menu.addAction(
                 _("Election and candidates…"), lambda: self.election_requested.emit(row), needs=Permission.SECRETARIAT
-            ).setEnabled(not self._is_fixed)
+            ).setVisible(not self._is_fixed)
         if self._is_mixed:
             is_ordinary = row.part is AssemblyPart.ORDINARY
             other = AssemblyPart.EXTRAORDINARY if is_ordinary else AssemblyPart.ORDINARY
             text = _("Move to the extraordinary part") if is_ordinary else _("Move to the ordinary part")
-            menu.addAction(text, lambda: self.part_requested.emit(row, other), needs=Permission.SECRETARIAT).setEnabled(
+            menu.addAction(text, lambda: self.part_requested.emit(row, other), needs=Permission.SECRETARIAT).setVisible(
                 not self._is_fixed
             )
         up = menu.addAction(
@@ -345,9 +345,9 @@ class AgendaList(TextList):
         down = menu.addAction(
             _("Move down"), lambda: self.moved.emit(row.id, row.position + 1), needs=Permission.SECRETARIAT
         )
-        up.setEnabled(row.position > 1 and not self._is_fixed)
-        down.setEnabled(row.position < self.count() and not self._is_fixed)
-        menu.addAction(_("Remove"), lambda: self.removed.emit(row), needs=Permission.SECRETARIAT).setEnabled(
+        up.setVisible(row.position > 1 and not self._is_fixed)
+        down.setVisible(row.position < self.count() and not self._is_fixed)
+        menu.addAction(_("Remove"), lambda: self.removed.emit(row), needs=Permission.SECRETARIAT).setVisible(
             not self._is_fixed
         )
         return menu

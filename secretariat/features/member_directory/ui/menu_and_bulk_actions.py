@@ -30,13 +30,14 @@ from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules import ENDED, PartyKind, State
 from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.ui.actions import act
-from secretariat.ui.icons import icon
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file, preview_list_print
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 ActionCallback = Callable[[], Any]
 _MAX_MERGED = 10
+_AWAITING_ADMISSION = (State.PROSPECT, State.CANDIDATE)
 
 
 class MemberActions(QObject):
@@ -66,52 +67,9 @@ class MemberActions(QObject):
             (_("Export"), "download", self._bind_selection(self.export)),
         ]
 
-    def build_bulk_menu_actions(self) -> list[tuple[str, str, ActionCallback]]:
-        """Return the actions of the « Autres actions » menu as ``(text, icon name, callback)``.
-
-        The actions of the bulk bar are repeated, because a narrow window hides their buttons.
-        """
-        general_actions: list[tuple[str, str, ActionCallback]] = [
-            (_("Discount…"), "euro", self._bind_selection(self.set_discount)),
-            (_("Change a custom field…"), "edit", self.change_custom_field),
-            (_("Record departure…"), "usercheck", self._bind_selection(self.mark_as_left)),
-        ]
-        if self.page.setting.activities:
-            general_actions.insert(
-                0, (_("Add or remove an activity…"), "tag", partial(self.open_bulk_change, "add_activity_ids"))
-            )
-        if self.page.context.member_kind.has_persons:
-            general_actions.append((_("Group into one household"), "people", self.group_into_household))
-        removals: list[tuple[str, str, ActionCallback]] = [
-            (_("Merge…"), "link", self.merge),
-            (_("Archive"), "folder", self._bind_selection(self.archive)),
-            (_("Delete"), "trash", self._bind_selection(self.delete)),
-        ]
-        if not self._has_organisations:
-            return [
-                *self.build_bulk_bar_actions(),
-                (pgettext("dues", "Remind"), "send", self._bind_selection(self.remind)),
-                (_("Export"), "download", self._bind_selection(self.export)),
-                (_("Print the list"), "printer", self._bind_selection(self.print_list)),
-                (_("Change rate or status…"), "edit", partial(self.open_bulk_change, "category_id")),
-                *general_actions,
-                *removals,
-            ]
-        return [
-            *self.build_bulk_bar_actions(),
-            (_("Has paid"), "euro", self._bind_selection(self.mark_paid)),
-            (_("Enrol again"), "usercheck", self._bind_selection(self.enrol)),
-            (_("Export full records…"), "download", self._bind_selection(self.export_records)),
-            (_("Print the list"), "printer", self._bind_selection(self.print_list)),
-            (_("Change category…"), "edit", partial(self.open_bulk_change, "category_id")),
-            (_("Change college…"), "edit", partial(self.open_bulk_change, "college_id")),
-            (_("Change delivery method…"), "edit", partial(self.open_bulk_change, "channel")),
-            (_("Add or remove domains…"), "tag", partial(self.open_bulk_change, "domains")),
-            (_("Admit…"), "usercheck", self._bind_selection(self.admit)),
-            (_("Change status…"), "edit", partial(self.open_bulk_change, "state")),
-            *general_actions,
-            *removals,
-        ]
+    def fill_selection_menu(self, menu: PlainMenu) -> None:
+        """Fill « Autres actions ». It repeats the bulk bar, whose buttons a narrow window hides."""
+        self._add_bulk_actions(menu, self._selected_rows())
 
     def _bind_selection(self, action: Callable[[Sequence[MemberRow]], object]) -> ActionCallback:
         """Return a callback that runs an action on the members then selected, and needs the same permission."""
@@ -125,78 +83,109 @@ class MemberActions(QObject):
     def build_menu(self, rows: Sequence[MemberRow]) -> QMenu:
         """Build the context menu with the actions that apply to the given members."""
         menu = self.page.view.create_context_menu(rows)
-
-        def add_action(text: str, name: str, call: ActionCallback, keywords: str = "") -> None:
-            menu.addAction(icon(name), text, call).setData(keywords)  # extra keywords for the command palette
-
         if len(rows) == 1:
-            self._add_single_member_actions(add_action, menu, rows[0])
+            self._add_single_member_actions(menu, rows[0])
         else:
-            for text, name, call in self.build_bulk_menu_actions():
-                if text in (_("Change category…"), _("Change rate or status…"), _("Archive")):
-                    menu.addSeparator()
-                add_action(text, name, call)
-        menu.addSeparator()
-        add_action(_("Copy for Excel"), "table", self.page.view.copy_selection)
+            self._add_bulk_actions(menu, rows)
         return menu
 
-    def _add_single_member_actions(self, add_action: Callable[..., None], menu: QMenu, row: MemberRow) -> None:
-        add_action(_("Edit"), "edit", self.page.edit_record)
-        add_action(pgettext("mail", "Write"), "mail", partial(self.write_to, (row,)))
-        if row.standing is DuesStatus.LATE or ((row.is_unpaid or row.is_to_renew) and not self._has_organisations):
-            add_action(pgettext("dues", "Remind"), "send", partial(self.remind, (row,)))
-        if row.is_unpaid or row.renewal:
-            add_action(_("Has paid"), "checkcircle", partial(self.mark_paid, (row,)))
-            add_action(_("Record another amount…"), "euro", self.record_payment)
-        else:
-            add_action(_("Record a payment"), "euro", self.record_payment)
-        if row.state is State.ACTIVE:
-            add_action(_("Enrol again"), "usercheck", partial(self.enrol, (row,)))
-        if not row.has_left:
-            add_action(_("Discount…"), "euro", partial(self.set_discount, (row,)))
-        if not self._filtering.is_archived:
-            add_action(
-                _("Add a file…"),
-                "upload",
-                self._notes.choose_file,
-                _("attach attachment document scan keep"),
-            )
+    def _add_bulk_actions(self, menu: PlainMenu, rows: Sequence[MemberRow]) -> None:
+        menu.addAction(pgettext("mail", "Write"), partial(self.write_to, rows))
+        dues = menu.add_group(pgettext("menu", "Dues"))
+        dues.addAction(_("Has paid"), partial(self.mark_paid, rows))
+        self._add_dues_actions(dues, rows)
+        self._add_bulk_changes(menu.add_group(_("Edit")), rows)
+        printing = menu.add_group(_("Print"))
+        printing.addAction(_("Cards"), partial(self.make_cards, rows))
+        printing.addAction(_("Labels"), partial(self.make_labels, rows))
+        printing.addAction(_("Print the list"), partial(self.print_list, rows))
+        exports = menu.add_group(_("Export"))
+        exports.addAction(_("Export the list…"), partial(self.export, rows))
+        if self._has_organisations:
+            exports.addAction(_("Export full records…"), partial(self.export_records, rows))
+        exports.addAction(_("Copy for Excel"), self.page.view.copy_selection)
         menu.addSeparator()
-        if row.kind is PartyKind.ORGANISATION:
-            add_action(_("Add a contact…"), "user", self.add_contact)
-            self._add_contact_submenus(menu, row)
-            add_action(_("Record a headcount…"), "people", self.record_headcount)
-        if row.state in (State.PROSPECT, State.CANDIDATE):
-            add_action(_("Admit…"), "usercheck", partial(self.admit, (row,)))
-        is_person = row.kind is PartyKind.PERSON
-        if row.state in ENDED:
-            add_action(_("Readmit…"), "undo", self.readmit, _("comes back joins again"))
+        if self._filtering.is_archived:
+            menu.addAction(_("Unarchive"), partial(self.archive, rows, archived=False))
+        elif len(rows) <= _MAX_MERGED:
+            menu.addAction(_("Merge…"), self.merge)
+        menu.addAction(pgettext("member", "Remove…"), partial(self.choose_removal, rows))
+
+    def _add_bulk_changes(self, menu: PlainMenu, rows: Sequence[MemberRow]) -> None:
+        if self._has_organisations:
+            menu.addAction(_("Change category…"), partial(self.open_bulk_change, "category_id"))
+            menu.addAction(_("Change college…"), partial(self.open_bulk_change, "college_id"))
+            menu.addAction(_("Change delivery method…"), partial(self.open_bulk_change, "channel"))
+            menu.addAction(_("Add or remove domains…"), partial(self.open_bulk_change, "domains"))
+            menu.addAction(_("Change status…"), partial(self.open_bulk_change, "state"))
         else:
-            if not self._has_organisations:
-                add_action(_("Record departure…"), "usercheck", partial(self.mark_as_left, (row,)))
+            menu.addAction(_("Change rate or status…"), partial(self.open_bulk_change, "category_id"))
+        if any(row.state in _AWAITING_ADMISSION for row in rows):
+            menu.addAction(_("Admit…"), partial(self.admit, rows))
+        if self.page.setting.activities:
+            menu.addAction(_("Add or remove an activity…"), partial(self.open_bulk_change, "add_activity_ids"))
+        menu.addAction(_("Change a custom field…"), self.change_custom_field)
+        if all(row.kind is PartyKind.PERSON for row in rows):
+            menu.addAction(_("Group into one household"), self.group_into_household)
+
+    def _add_single_member_actions(self, menu: PlainMenu, row: MemberRow) -> None:
+        """Add one member's actions. An action's data holds further keywords for the global search."""
+        rows = (row,)
+        menu.addAction(_("Edit"), self.page.edit_record)
+        menu.addAction(pgettext("mail", "Write"), partial(self.write_to, rows))
+        if self._filtering.is_archived:
+            menu.addAction(_("Unarchive"), partial(self.archive, rows, archived=False))
+        elif row.state in _AWAITING_ADMISSION:
+            menu.addAction(_("Admit…"), partial(self.admit, rows))
+        elif row.state in ENDED:
+            menu.addAction(_("Readmit…"), self.readmit).setData(_("comes back joins again"))
+        elif row.is_unpaid or row.renewal:
+            menu.addAction(_("Has paid"), partial(self.mark_paid, rows))
+        menu.addSeparator()
+        dues = menu.add_group(pgettext("menu", "Dues"))
+        dues.addAction(_("Record a payment"), self.record_payment)
+        self._add_dues_actions(dues, rows)
+        if row.kind is PartyKind.ORGANISATION:
+            contacts = menu.add_group(_("Contacts"))
+            contacts.addAction(_("Add a contact…"), self.add_contact)
+            self._add_contact_submenus(contacts, row)
+        printing = menu.add_group(_("Print"))
+        printing.addAction(_("Print card…"), partial(self.make_cards, rows))
+        printing.addAction(_("Print label…"), partial(self.make_labels, rows))
+        self._add_record_actions(menu.add_group(pgettext("menu", "Record")), row)
+        menu.addSeparator()
+        removal = menu.addAction(pgettext("member", "Remove…"), partial(self.choose_removal, rows))
+        removal.setData(_("departure leaves archive delete"))
+
+    def _add_dues_actions(self, menu: PlainMenu, rows: Sequence[MemberRow]) -> None:
+        if any(map(self._can_be_reminded, rows)):
+            menu.addAction(pgettext("dues", "Remind"), partial(self.remind, rows))
+        if any(row.state is State.ACTIVE for row in rows):
+            menu.addAction(_("Enrol again"), partial(self.enrol, rows))
+        if not all(row.has_left for row in rows):
+            menu.addAction(_("Discount…"), partial(self.set_discount, rows))
+
+    def _can_be_reminded(self, row: MemberRow) -> bool:
+        return row.standing is DuesStatus.LATE or ((row.is_unpaid or row.is_to_renew) and not self._has_organisations)
+
+    def _add_record_actions(self, menu: PlainMenu, row: MemberRow) -> None:
+        is_person = row.kind is PartyKind.PERSON
+        if not self._filtering.is_archived:
+            menu.addAction(_("Add a file…"), self._notes.choose_file).setData(_("attach attachment document scan keep"))
+        if row.state not in ENDED:
             keywords = _("resignation resigns dissolution liquidation strike off exclusion suspension")
             # for an organisation, a death is recorded on a contact
             death_keywords = _("death deceased died") if is_person else ""
-            add_action(_("Change status…"), "usercheck", self.change_state, f"{keywords} {death_keywords}")
-        if self._has_organisations or not is_person:
-            add_action(
-                _("Convert to an organisation") if is_person else _("Convert to a person"),
-                "building" if is_person else "user",
-                partial(self.toggle_party_kind, row),
-            )
-        if is_person and self._has_organisations:
-            add_action(_("Convert to a contact of an organisation…"), "building", partial(self.convert_to_contact, row))
-        add_action(_("Merge with…"), "link", partial(self.merge_with, row), _("merging duplicates twins twice"))
-        menu.addSeparator()
-        add_action(_("Print card…"), "card", lambda: self.make_cards((row,)))
-        add_action(_("Print label…"), "tag", lambda: self.make_labels((row,)))
-        add_action(_("Personal data…"), "lock", lambda: self.page.context.go_to(PersonalDataRoute(row.id)))
-        menu.addSeparator()
-        if self._filtering.is_archived:
-            add_action(_("Unarchive"), "undo", partial(self.archive, (row,), archived=False))
-        else:
-            add_action(_("Archive"), "folder", partial(self.archive, (row,)))
-        add_action(_("Delete"), "trash", partial(self.delete, (row,)))
+            menu.addAction(_("Change status…"), self.change_state).setData(f"{keywords} {death_keywords}")
+        if not is_person:
+            menu.addAction(_("Record a headcount…"), self.record_headcount)
+            menu.addAction(_("Convert to a person"), partial(self.toggle_party_kind, row))
+        elif self._has_organisations:
+            menu.addAction(_("Convert to an organisation"), partial(self.toggle_party_kind, row))
+            menu.addAction(_("Convert to a contact of an organisation…"), partial(self.convert_to_contact, row))
+        menu.addAction(_("Merge with…"), partial(self.merge_with, row)).setData(_("merging duplicates twins twice"))
+        menu.addAction(_("Personal data…"), lambda: self.page.context.go_to(PersonalDataRoute(row.id)))
+        menu.addAction(_("Copy for Excel"), self.page.view.copy_selection)
 
     def _add_contact_submenus(self, menu: QMenu, row: MemberRow) -> None:
         from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import (
@@ -207,8 +196,8 @@ class MemberActions(QObject):
         page, today = self.page, self.page.context.today()
         contacts = page.member.detail.contacts if page.member is not None and page.member.detail.id == row.id else ()
         if present := [contact for contact in contacts if contact.is_present(today)]:
-            employer_menu = menu.addMenu(icon("building"), _("A contact changes employer"))
-            death_menu = menu.addMenu(icon("user"), _("Death of a contact"))
+            employer_menu = menu.addMenu(_("A contact changes employer"))
+            death_menu = menu.addMenu(_("Death of a contact"))
             restrict(Permission.SECRETARIAT, employer_menu.menuAction(), death_menu.menuAction())
             for contact in present:
                 name = f"{contact.name.replace('&', '&&')}…"
@@ -218,6 +207,22 @@ class MemberActions(QObject):
                 )
 
     # Changing
+
+    @needs(Permission.COMMON)
+    def choose_removal(self, rows: Sequence[MemberRow]) -> None:
+        """Explain the ways in which these members can leave the list, and start the one chosen."""
+        from secretariat.features.member_directory.ui.removal_dialog import Removal, RemovalDialog
+
+        ways: dict[Removal, ActionCallback] = {}
+        if not all(row.has_left for row in rows):
+            ways[Removal.DEPARTURE] = partial(self.mark_as_left, rows)
+            ways[Removal.OTHER_REASON] = (
+                self.change_state if len(rows) == 1 else partial(self.open_bulk_change, "state")
+            )
+        if not self._filtering.is_archived:
+            ways[Removal.ARCHIVE] = partial(self.archive, rows)
+        ways[Removal.DELETE] = partial(self.delete, rows)
+        RemovalDialog(self.page, rows, ways).open()
 
     @needs(Permission.COMMON)
     def archive(self, rows: Sequence[MemberRow], *, archived: bool = True) -> None:

@@ -249,7 +249,7 @@ class MembersPage(BaseMembersPage):
             *format_print_summary(rows, self.setting.member_kind),
         )
         self.footer = StatusFooter()
-        self.bulk = BulkActionBar(self.actions_.build_bulk_bar_actions(), self.actions_.build_bulk_menu_actions())
+        self.bulk = BulkActionBar(self.actions_.build_bulk_bar_actions(), self.actions_.fill_selection_menu)
         self.foot = ListFooterStack(self.footer, self.bulk)
         self.foot.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self.empty = EmptyState("people", "", tone="accent")
@@ -451,10 +451,7 @@ class MembersPage(BaseMembersPage):
     def _on_members_loaded(self, data: MembersPageData) -> None:
         first = not self._is_loaded
         self._is_loaded = True
-        had_activities = bool(self.setting.activities)
         self.setting = data.setting
-        if had_activities != bool(self.setting.activities):
-            self.bulk.set_other_actions(self.actions_.build_bulk_menu_actions())
         self.page_layout.update_custom_field_columns()
         with self.note_actions.follow_merges(data.survivors):
             self.model.replace(data.rows)

@@ -311,7 +311,7 @@ class ProjectsPage(MasterDetailPage):
                     file_name=f"{title} - {name}.pdf",
                     progress_title=title,
                 ),
-            ).setEnabled(bool(is_available))
+            ).setVisible(bool(is_available))
 
         label, current = project.label, project.current_opinion
         meeting_id = current.meeting_id if current is not None else 0

@@ -345,7 +345,7 @@ class ReportPage(Page):
         for name, text in options if report.member_kind.has_organisations else ():
             is_on: bool = getattr(report, name)
             change = partial(service.set_options, year, **{name: not is_on})
-            _add_checkable_action(menu, text, is_on, partial(self._run, change)).setEnabled(is_draft)
+            _add_checkable_action(menu, text, is_on, partial(self._run, change)).setVisible(is_draft)
         menu.addSeparator()
         if (meeting_id := report.meeting_id) is not None:
             menu.addAction(_("See the assembly"), lambda: self.context.go_to(MeetingRoute(meeting_id)))

@@ -21,6 +21,7 @@ from secretariat.hookspecs.dashboard import TodoItem
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.dashboard import load_todos
 from tests.helpers.ui.forms import find_open_form, get_members_page, open_charters_page
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import preview_shown, settle, until
 
@@ -93,7 +94,7 @@ def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
     opened: MainWindow, hands: SimulatedUser, home: Path
 ) -> None:
     def choose(menu: QMenu, prefix: str) -> None:
-        next(action for action in menu.actions() if action.text().startswith(prefix)).trigger()
+        next(action for action in list_entries(menu) if action.text().startswith(prefix)).trigger()
         settle(opened)
 
     page = open_charters_page(opened)

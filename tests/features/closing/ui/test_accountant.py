@@ -27,6 +27,7 @@ from secretariat.ui.context import Notice
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import preview_shown, settle
@@ -128,7 +129,7 @@ def test_a_file_that_was_given_is_had_again_after_the_accounts_changed(opened: M
     get_app(opened).closing.export_archive(given := home / "remis.zip", last_year(opened))
     pay(opened)
     opened.context.ask_save = lambda _parent, _title, _name, _kinds: home / "encore.zip"
-    shown(opened).build_more_menu().actions()[-1].trigger()
+    list_entries(shown(opened).build_more_menu())[-1].trigger()
     settle(opened)
     assert (home / "encore.zip").read_bytes() == given.read_bytes()
 

@@ -29,6 +29,7 @@ from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.members.rules import Channel
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import preview_shown
@@ -107,7 +108,7 @@ def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_e
     def choose(text: str) -> None:
         view.list.table.select_id(row.id)
         menu = view.build_row_menu(view.list.table.current_row())
-        next(action for action in menu.actions() if action.text() == text).trigger()
+        next(action for action in list_entries(menu) if action.text() == text).trigger()
         hands.wait(200)
 
     choose("Payer en plusieurs fois…")
@@ -235,7 +236,7 @@ def test_a_late_member_is_reminded_from_its_menu_in_the_list_of_members(
     page, late = opened.current_page(), get_app(opened).dues.debts_detail().rows[0]
     member = next(row for row in get_app(opened).overview.rows() if row.id == late.id)
     menu = page.actions_.build_menu([member])  # type: ignore[attr-defined]
-    next(action for action in menu.actions() if action.text() == "Relancer").trigger()
+    next(action for action in list_entries(menu) if action.text() == "Relancer").trigger()
     hands.wait(300)
     composer = opened.current_page()
     assert isinstance(composer, MailComposerPage)
@@ -244,7 +245,7 @@ def test_a_late_member_is_reminded_from_its_menu_in_the_list_of_members(
 
 def test_who_waits_for_an_invoice_to_pay_is_offered_one(view: DebtsView) -> None:
     menu = view.build_row_menu(next(debt for debt in view.list.model.rows if len(debt.dues) == 1))
-    assert "Émettre la facture…" in [action.text() for action in menu.actions()]
+    assert "Émettre la facture…" in [action.text() for action in list_entries(menu)]
 
 
 def test_on_a_narrow_window_a_key_shows_the_debtor(opened: MainWindow, hands: SimulatedUser, view: DebtsView) -> None:
@@ -306,7 +307,9 @@ def test_an_invoice_is_printed_from_its_menu(view: DebtsView, opened: MainWindow
         IssueInvoices(due_ids=(row.dues[0].id,), taxation=next(iter(Taxation)))
     )
     hands.wait()
-    next(action for action in view.build_row_menu(row).actions() if action.text().startswith("Imprimer FAC")).trigger()
+    next(
+        action for action in list_entries(view.build_row_menu(row)) if action.text().startswith("Imprimer FAC")
+    ).trigger()
     hands.wait(500)
     preview_shown().close()
 

@@ -19,6 +19,7 @@ from secretariat.features.ledger.commands import SaveAccount
 from secretariat.features.ledger.rules import AccountKind, PaymentMethod
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.layout_checks import assert_no_cut_text
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
 
@@ -166,7 +167,7 @@ def test_what_is_done_every_day_has_a_button_in_sight(opened: MainWindow, hands:
     view = page_of(opened, hands, LateDuesRoute()).debts
     assert {"Saisir un paiement", "Autres actions"} <= buttons()
     menu = view.build_row_menu(next(row for row in view.list.model.rows if len(row.dues) == 1))
-    offered = {action.text() for action in menu.actions()}
+    offered = {action.text() for action in list_entries(menu)}
     assert {
         "Promesse de paiement, prélèvement ou désaccord…",
         "Modifier le montant dû…",

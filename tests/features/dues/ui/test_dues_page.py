@@ -47,6 +47,7 @@ from tests.helpers.ui.dues_page import app as app
 from tests.helpers.ui.dues_page import members as members
 from tests.helpers.ui.dues_page import screen as screen
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.windows import preview_shown
 
 
@@ -223,7 +224,7 @@ def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen
     menu = view.build_row_menu((row,))
     assert isinstance(menu, QMenu)
     assert menu.actions()[1].text() == "Saisir un paiement"
-    next(action for action in menu.actions() if action.text().startswith("Promesse")).trigger()
+    next(action for action in list_entries(menu) if action.text().startswith("Promesse")).trigger()
     form = view._split.side.currentWidget()
     assert isinstance(form, FormPanel)
     form.form.set_values({"promised_on": date(2027, 5, 30), "is_disputed": False})
@@ -580,8 +581,8 @@ def test_the_letters_that_come_next_are_one_click_away(screen: Screen, members: 
     assert view.card.remind.isVisible()
     view.card.remind.click()
     menu = view.build_row_menu(tuple(view.list.model.rows[:2]))
-    next(action for action in menu.actions() if action.text() == "Relancer").trigger()
-    next(action for action in view.build_more_menu().actions() if action.text() == "Envoyer les appels").trigger()
+    next(action for action in list_entries(menu) if action.text() == "Relancer").trigger()
+    next(action for action in list_entries(view.build_more_menu()) if action.text() == "Envoyer les appels").trigger()
     assert screen.went == [
         SendRemindersRoute(),
         SendRemindersRoute((members["Brume"], members["Caillou"])),

@@ -36,6 +36,7 @@ from tests.helpers.services.dues_sample import add_member, build_dues_call, prep
 from tests.helpers.services.other_debts import add_sale
 from tests.helpers.ui.forms import close_dialogs, find_open_form, get_members_page
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import preview_shown, settle
@@ -258,7 +259,9 @@ def test_a_kept_cheque_counts_in_the_total_stays_out_of_the_deposit_slip_and_is_
     assert [deposit_slip.total for deposit_slip in get_app(window).dues.deposit_slips()] == [1200]
     assert get_app(window).dues.payments()[0].kept_until == date(2027, 6, 30)
     assert batch.total.held_section.isVisible()
-    assert any("à déposer en banque à partir du 30" in action.text() for action in batch.build_more_menu().actions())
+    assert any(
+        "à déposer en banque à partir du 30" in action.text() for action in list_entries(batch.build_more_menu())
+    )
 
 
 def test_a_kept_cheque_is_told_to_the_accountant_and_on_the_first_page_as_its_day_comes(

@@ -26,6 +26,7 @@ from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_sample import prepare, prepare_with_dues
 from tests.helpers.ui.dues_page import Screen, app, members, screen  # noqa: F401
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
 
@@ -164,12 +165,14 @@ def test_the_next_year_is_offered_from_the_latest_one_only_once_it_has_begun(
     def is_offered() -> bool:
         hands.wait(200)
         return "Demander les cotisations de l’année suivante" in [
-            action.text() for action in page.season.build_more_menu().actions()
+            action.text() for action in list_entries(page.season.build_more_menu())
         ]
 
     latest, before, *_others = get_app(opened).dues.campaign_detail().campaigns
     assert is_offered()
-    next(action for action in page.season.build_more_menu().actions() if "année suivante" in action.text()).trigger()
+    next(
+        action for action in list_entries(page.season.build_more_menu()) if "année suivante" in action.text()
+    ).trigger()
     hands.wait(200)
     (dialog,) = opened.findChildren(RequestAnnualDuesDialog)
     assert dialog.early_call_note.isVisible()

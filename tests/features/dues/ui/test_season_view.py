@@ -51,6 +51,7 @@ from tests.helpers.deposit_slips import read_deposit_slip_lines
 from tests.helpers.families import add_families, add_person
 from tests.helpers.ui.dues_page import app  # noqa: F401
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.menus import list_entries
 
 RATES = {"Alice": "Normal", "Bruno": "Réduit", "Claire": "Couple", "Denis": "Couple", "Emma": "Gratuit"}
 
@@ -115,7 +116,7 @@ class Club:
         self.settle()
         self.view.list.table.select_id(self.ids[name])
         menu = self.view.build_row_menu(self.view.list.table.selected_rows())
-        next(action for action in menu.actions() if action.text() == text).trigger()
+        next(action for action in list_entries(menu) if action.text() == text).trigger()
         self.settle()
 
     def click(self, button: QPushButton) -> None:
@@ -209,7 +210,7 @@ def test_the_new_season_is_offered_from_june_and_leads_to_its_list(club: Club) -
     assert (card.title.text(), card.new_season.isHidden()) == ("Cotisations 2027-2028", True)
     assert club.statuses() == dict.fromkeys(RATES, "À renouveler")
     assert [row.expected for row in club.view.season.rows] == [45, 25, 65, 0, 0]
-    assert [action.text() for action in club.view.build_seasons_menu().actions()] == ["2027-2028", "2026-2027"]
+    assert [action.text() for action in list_entries(club.view.build_seasons_menu())] == ["2027-2028", "2026-2027"]
 
 
 def test_a_payment_in_june_goes_to_the_season_on_screen_and_shows_apart_in_the_running_one(club: Club) -> None:

@@ -43,6 +43,7 @@ from tests.helpers.ui.evoting_steps import drop, find_evoting_dialog, press, rec
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_assembly import check_in_members, set_assembly_rules
 from tests.helpers.ui.live_meeting import Held, show_live_meeting
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.page_setup import show_page
 from tests.helpers.ui.windows import settle
 
@@ -383,7 +384,7 @@ def test_meetings_offer_online_voting_only_if_it_is_switched_on(held: Held, is_o
     for meetings in show_page(MeetingsPage(context), held.settle):
         meetings.show_record(held.meeting)
         held.settle()
-        entries = [action.text() for action in meetings.record_actions.build_menu().actions()]
+        entries = [action.text() for action in list_entries(meetings.record_actions.build_menu())]
         assert (any("en ligne" in entry for entry in entries), meetings.acceptDrops()) == (is_on, is_on)
     for live in show_page(LiveMeetingPage(context), held.settle):
         live.show_record(held.meeting)

@@ -19,6 +19,7 @@ from secretariat.features.ledger.rows import ReceivableFilter
 from secretariat.features.ledger.rules import CategoryKey, ReceivableKind
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.money_received import save_payment
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.windows import settle
@@ -58,8 +59,8 @@ def test_dues_mention_invoices_only_while_they_are_on(opened: MainWindow, is_ena
     view = opened.current_page().season  # type: ignore[attr-defined]
     due = next(row for row in view.list.model.rows if row.asked and not row.is_cancelled)
     for texts in (
-        [action.text() for action in view.build_row_menu((due,)).actions()],
-        [action.text() for action in view.build_more_menu().actions()],
+        [action.text() for action in list_entries(view.build_row_menu((due,)))],
+        [action.text() for action in list_entries(view.build_more_menu())],
         [column.title() for column in view.list.model.columns],
     ):
         assert any("facture" in text.lower() for text in texts) is is_enabled

@@ -37,6 +37,7 @@ from secretariat.features.members.rules.discounts import Discount
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.club import create_club, give_discount
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.windows import home, settle, window  # noqa: F401
 
 COMPANY_WORDS = (
@@ -111,7 +112,7 @@ def test_the_list_shows_persons_with_their_custom_fields_and_no_company_word(clu
     assert list_first_names(club) == ["Hugo", "Annie", "Michel", "Zoé"], "a guardian is no member"
     rows = club.model.rows
     menus = (club.actions_.build_menu(rows[:1]), club.actions_.build_menu(rows), club.toolbar.build_chip_menu(""))
-    texts = [action.text() for menu in menus for action in menu.actions()]
+    texts = [action.text() for menu in menus for action in list_entries(menu)]
     texts += [column.title() for column in club.model.columns]
     texts += [subject.title for subject in club.filtering.subjects.values()]
     texts += club.view.notes(rows)

@@ -39,6 +39,7 @@ from secretariat.ui.theme import Theme
 from tests.helpers.relative_timing import measure_time_ratio
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.members_sample import app, open_page, page, settle  # noqa: F401
+from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.windows import preview_shown
 
 
@@ -233,7 +234,7 @@ def test_the_selected_candidates_are_admitted_by_a_meeting_in_one_step(
     waiting = [row for row in page.model.rows if row.state is State.CANDIDATE]
     others = [row for row in page.model.rows if row.state is State.ACTIVE][:1]
     assert waiting
-    assert any(text == _("Admit…") for text, _icon, _call in page.actions_.build_bulk_menu_actions())
+    assert _("Admit…") in [entry.text() for entry in list_entries(page.actions_.build_menu([*waiting, *others]))]
     dialog = AdmissionDialog(page, [*waiting, *others]).begin()
     settle(page, qtbot)
     assert not dialog.submit_button.isEnabled(), "nobody decided yet"

@@ -337,7 +337,7 @@ class MinutesTextEdit(RichTextEdit):
         menu, is_typed, is_selected = PlainMenu(self), self.is_in_free_text(), self.textCursor().hasSelection()
         is_editable = not self.isReadOnly() and self.page.find_editable_ranges(self.textCursor()) is None
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        for text, call, is_enabled in (
+        for text, call, applies in (
             (_("Cut"), self.cut, is_editable and is_selected),
             (_("Copy"), self.copy, is_selected),
             (_("Paste"), self.paste, not self.isReadOnly()),
@@ -350,8 +350,9 @@ class MinutesTextEdit(RichTextEdit):
         ):
             action = menu.addAction(text)
             action.triggered.connect(lambda _checked=False, call=call: call())
-            action.setEnabled(is_enabled)
-        menu.popup(event.globalPos())
+            action.setVisible(applies)
+        if not menu.isEmpty():
+            menu.popup(event.globalPos())
 
     # Page geometry and painting
 
