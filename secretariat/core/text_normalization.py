@@ -108,6 +108,11 @@ def capitalize_name(typed: str) -> str:
     return re.sub(r"\b(?!(?:de|du|des|d)\b)\w", lambda match: match[0].upper(), typed) if needs_capitals else typed
 
 
+def tidy_name_case(name: str) -> str:
+    """Capitalise the words written in one case: « julie PETIT » gives « Julie Petit », and « McLeod » is kept."""
+    return " ".join(capitalize_name(word.lower() if word.isupper() else word) for word in name.split())
+
+
 def to_single_line(value: Any) -> Any:
     """Join a multi-line string into one line; return any other value unchanged."""
     return collapse_spaces(value) if isinstance(value, str) and len(value.splitlines()) > 1 else value

@@ -160,3 +160,11 @@ def test_the_search_everywhere_keeps_a_daily_action_before_its_page(club: MainWi
     settle(club)
     routes = [hit.target.route for hit in club.search_palette.results_view.hits]
     assert routes.index(HelpRoute("ajouter-adherent")) > 0
+
+
+def test_f1_opens_the_guide_from_the_global_search(club: MainWindow) -> None:
+    club.find_everywhere()
+    settle(club)
+    QTest.keyClick(club.search_palette.field, Qt.Key.Key_F1)
+    assert club.help_window is not None
+    assert club.help_window.isVisible()

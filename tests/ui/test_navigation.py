@@ -148,3 +148,17 @@ def test_the_statutes_mention_advance_votes_only_with_online_voting(opened: Main
     settings = find_settings(opened)
     assert any("advance" in key for key in settings.section("statutes").form.fields) is is_enabled
     settings.reject()
+
+
+def test_a_switch_keeps_the_search_and_the_row_of_the_page_shown(opened: MainWindow) -> None:
+    opened.show_page("members")
+    settle(opened)
+    opened.current_page().search_field().setText("at")
+    view = opened.current_page().view
+    member = view.shown_rows()[-1]
+    view.select_id(member.id)
+    opened.context.opened.association.set_feature_enabled("press", False)
+    settle(opened)
+    assert "press" not in opened.context.features
+    assert opened.current_page().search_field().text() == "at"
+    assert opened.current_page().view.current_row().id == member.id

@@ -185,3 +185,20 @@ def test_a_name_given_on_joining_is_not_asked_for_again(
     _join(window, here, home)
     assert window.settings.actor == "Inès"
     assert not window.overlay.notice.isVisible()
+
+
+@pytest.mark.parametrize("typed", ["Inès", ""])
+def test_escape_on_joining_keeps_the_typed_name_or_still_asks_for_one(
+    window: MainWindow, paul: Volunteer, here: Volunteer, home: Path, monkeypatch: pytest.MonkeyPatch, typed: str
+) -> None:
+    def escape(dialog: SharingDialog) -> int:
+        dialog.name.setText(typed)
+        dialog.reject()
+        return dialog.result()
+
+    monkeypatch.setattr(SharingDialog, "exec", escape)
+    window.settings.actor = ""
+    _join(window, here, home)
+    assert window.context.opened.store.person == typed
+    notice = window.overlay.notice
+    assert (notice.isVisible() and "nom" in notice.text.text()) == (not typed)

@@ -15,14 +15,13 @@ from typing import Any, NamedTuple
 from sqlalchemy import Table, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.db.change_journal import RowChange, from_journal_value
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import PeriodLock
-from secretariat.features.association.queries import load_and_hold_active_locks
+from secretariat.features.association.queries import load_and_hold_active_locks, load_enabled_features
 from secretariat.features.closing.rules import LockedDateError, PeriodLockedError
 from secretariat.features.dues.models import Campaign, Instalment
 from secretariat.features.ledger.models import (
@@ -160,15 +159,27 @@ def check_period_unlocked(unit: WriteUnit) -> None:
         if changed := -added or +added:
             fact = min(changed, key=lambda candidate: (not candidate.field, candidate.on))
             if fact.field and unit.kind == "do" and not -added:
-                raise _build_locked_date_error(fact.field, until)
-            raise _build_lock_error(kind, rows[fact], fact.on or until)
+                raise _build_locked_date_error(unit, fact.field, until)
+            raise _add_unlocking_advice(unit, _build_lock_error(kind, rows[fact], fact.on or until))
 
 
-def _build_locked_date_error(field: str, until: date) -> LockedDateError:
+def _add_unlocking_advice(unit: WriteUnit, error: PeriodLockedError) -> PeriodLockedError:
+    """Say how to reach « Déverrouiller » while the tab that offers it is switched off."""
+    if "accounts_tab" in load_enabled_features(unit.session):
+        return error
+    advised_error = PeriodLockedError(
+        N_("{refusal} To unlock the period, first switch on the feature “Accounts” in the settings."),
+        refusal=str(error),
+    )
+    advised_error.payment_id = error.payment_id
+    return advised_error
+
+
+def _build_locked_date_error(unit: WriteUnit, field: str, until: date) -> LockedDateError:
     """Build the error shown beside a field in which a locked date was typed."""
     message = N_("The accounts are locked until {until}. Enter {first} or a later date.")
-    error = UserError(message, until=format_short_date(until), first=format_short_date(until + DAY))
-    return LockedDateError({field: error})
+    error = PeriodLockedError(message, until=format_short_date(until), first=format_short_date(until + DAY))
+    return LockedDateError({field: _add_unlocking_advice(unit, error)})
 
 
 def _build_lock_error(kind: type[Record], row: Any, on: date) -> PeriodLockedError:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QDialog, QLineEdit, QStackedWidget, QTextEdit, QVBoxLayout, QWidget
+from shiboken6 import isValid
 
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
@@ -160,6 +161,7 @@ class WindowPagesMixin:
         self._destroy_search_and_subtabs()
         if shown is None:
             return
+        former_page = self.current_page()
         for page, key in {page: key for key, page in self._pages.items()}.items():
             if key in self._specs and _holds_typed_input(page):
                 self._outdated_pages.add(page)
@@ -171,6 +173,30 @@ class WindowPagesMixin:
             self._show_page(subtab, should_focus=False)
         else:
             self.show_page(subtab)
+            self._restore_place(former_page)
+
+    def _restore_place(self, former_page: Page) -> None:
+        """Give the page shown the search text and the current rows of the page that it replaces."""
+        from secretariat.ui.widgets.table_view import RowTableView
+
+        page = self.current_page()
+        former_search = former_page.search_field()
+        search = page.search_field()
+        if isinstance(former_search, QLineEdit) and isinstance(search, QLineEdit):
+            search.setText(former_search.text())
+        row_ids = {
+            table.accessibleName(): row.id
+            for table in former_page.findChildren(RowTableView)
+            for row in table.selected_rows()[:1]
+        }
+
+        def select_rows() -> None:
+            if isValid(page):
+                for table in page.findChildren(RowTableView):
+                    if table.isVisible() and table.accessibleName() in row_ids:
+                        table.select_id(row_ids[table.accessibleName()])
+
+        self.context.runner.call_when_database_idle(select_rows)
 
     def _close_page(self, page: Page) -> None:
         _save_page_drafts(page)

@@ -119,6 +119,18 @@ def test_a_locked_year_takes_no_payment_and_gives_none_back(app: Application, cl
     assert [(row.id, row.balance) for row in app.dues.debts(YEAR_END)] == [(row.id, row.balance) for row in before]
 
 
+@pytest.mark.parametrize("has_tab", [True, False])
+def test_a_refusal_says_how_to_unlock_while_the_accounts_are_switched_off(
+    app: Application, clock: FixedClock, has_tab: bool
+) -> None:
+    members = prepare_with_dues(app)
+    campaign = app.history()[0].id
+    lock(app, clock)
+    app.association.set_feature_enabled("accounts_tab", has_tab)
+    for action in (lambda: pay(app, members["Brume"], "600"), lambda: app.undo(campaign)):
+        assert ("activez d’abord la fonctionnalité" in str(refused(app, action))) != has_tab
+
+
 def test_the_lock_wins_over_undo(app: Application, clock: FixedClock) -> None:
     members = prepare_with_dues(app)
     campaign = app.history()[0].id

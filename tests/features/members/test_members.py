@@ -431,6 +431,16 @@ def test_a_bulk_change_needs_members_and_something_to_change() -> None:
         BulkChange(party_ids=(1,), state=State.STRUCK_OFF, since=date(2027, 1, 1))
 
 
+def test_the_case_of_persons_names_is_tidied(app: Application, companies: int) -> None:
+    ids = [
+        app.members.add_member(member(companies, kind=PartyKind.PERSON, name="", first_name=first, last_name=last))
+        for first, last in (("jean-éric", "DE LA TOUR"), ("ANNE", "McLeod"))
+    ]
+    ids.append(app.members.add_member(member(companies, name="SNCF")))
+    assert_undoable(app, lambda: app.members.tidy_names(ids))
+    assert [app.members.member(party_id).name for party_id in ids] == ["Jean-Éric de La Tour", "Anne McLeod", "SNCF"]
+
+
 def test_members_are_put_away_and_brought_back(app: Application, companies: int) -> None:
     party = app.members.add_member(member(companies))
     assert_undoable(app, lambda: app.members.archive_members([party]))

@@ -403,12 +403,14 @@ def _check_price(amount: Decimal) -> tuple[str, str] | None:
 
 
 def open_duplicate_dialog(
-    page: Page, entries: Sequence[EventCalendarEntry], defaults: EventDefaults, on_created: Callable[[int], None]
+    page: Page, entries: Sequence[EventCalendarEntry], agenda: YearCalendar, on_created: Callable[[int], None]
 ) -> FormDialog:
     """Ask when to copy events, given in time order; ``on_created`` receives the id of the first copy."""
     form, summary, events = FormWidget(), DatesSummary(), page.context.opened.events
     days, is_single = [entry.starts_at.date() for entry in entries], len(entries) == 1
     created_ids: list[int] = []
+    defaults = agenda.defaults
+    taken_slots = set(agenda.slots.values())
     if is_single:
         form.add_text("title", _("Title"), required=True)
     choices = [("date", _("On another date")), ("season", _("In the next season"))]
@@ -422,9 +424,16 @@ def open_duplicate_dialog(
             return move_to_next_season([(entry.title, entry.starts_at.date()) for entry in entries])
         return move_to_date(days, form.value("day")) if form.value("day") else []
 
+    def is_already_planned(entry: EventCalendarEntry, day: date) -> bool:
+        original = agenda.slots[entry.record_id]
+        title = (form.value("title") or "").strip() if is_single else original.title
+        return EventSlot(title, original.place, datetime.combine(day, original.starts_at.time())) in taken_slots
+
     def show_dates() -> None:
         day_field.setVisible(form.value("when") == "date")
-        summary.show_dates(list_dates(), defaults)
+        dates = list_dates()
+        new_dates = [day for entry, day in zip(entries, dates, strict=False) if not is_already_planned(entry, day)]
+        summary.show_dates(new_dates, defaults, len(dates) - len(new_dates))
 
     def build_command(values: dict[str, Any]) -> DuplicateEvents:
         if not (dates := list_dates()):

@@ -475,7 +475,7 @@ class EventsPage(Page, ScanHandler):
             return
         entries = [entry for entry in self._loaded.entries if entry.is_event and entry.record_id in event_ids]
         if entries:
-            open_duplicate_dialog(self, entries, self._loaded.defaults, self._reveal_event)
+            open_duplicate_dialog(self, entries, self._loaded, self._reveal_event)
         else:
             self.context.notify(_("Select the event to duplicate first."), kind="warning")
 

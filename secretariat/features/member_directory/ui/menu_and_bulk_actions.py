@@ -13,6 +13,7 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.core.routes import NewPaymentRoute, Route, SavedListRoute
+from secretariat.core.text_normalization import tidy_name_case
 from secretariat.features.dues.routes import SendRemindersRoute, SendRenewalLettersRoute
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.mail.routes import WriteToMembersRoute
@@ -125,6 +126,8 @@ class MemberActions(QObject):
         if self.page.setting.activities:
             menu.addAction(_("Add or remove an activity…"), partial(self.open_bulk_change, "add_activity_ids"))
         menu.addAction(_("Change a custom field…"), self.change_custom_field)
+        if any(row.kind is PartyKind.PERSON and tidy_name_case(row.name) != row.name for row in rows):
+            menu.addAction(_("Tidy the capitals of names"), partial(self.tidy_names, rows))
         if all(row.kind is PartyKind.PERSON for row in rows):
             menu.addAction(_("Group into one household"), self.group_into_household)
 
@@ -232,6 +235,12 @@ class MemberActions(QObject):
         ids = [row.id for row in rows]
         members = self.page.app.members
         act(self.page.context, lambda _progress: members.archive_members(ids, archived=archived))
+
+    @needs(Permission.COMMON)
+    def tidy_names(self, rows: Sequence[MemberRow]) -> None:
+        ids = [row.id for row in rows]
+        members = self.page.app.members
+        act(self.page.context, lambda _progress: members.tidy_names(ids))
 
     @needs(Permission.COMMON)
     def toggle_party_kind(self, row: MemberRow) -> None:

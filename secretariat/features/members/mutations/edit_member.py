@@ -14,7 +14,7 @@ from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying_and_validation import UNCHANGED, Unchanged
 from secretariat.core.i18n import N_, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
-from secretariat.core.text_normalization import is_named_in, name_key, normalize
+from secretariat.core.text_normalization import is_named_in, name_key, normalize, tidy_name_case
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.members.commands import EditMember, NewAddress
@@ -54,6 +54,17 @@ def update_party_names(party: Party) -> None:
     party.name = format_party_name(party.kind, party.name, party.first_name, party.last_name)
     party.folded_name = name_key(party.name)
     party.sort_key = build_party_sort_key(party.kind, party.name, party.first_name, party.last_name)
+
+
+def tidy_person_name(unit: WriteUnit, party: Party) -> None:
+    """Correct the case of a person's name. That of an organisation is kept, since it may be an acronym."""
+    if party.kind is PartyKind.PERSON:
+        old_name = party.name
+        party.first_name = tidy_name_case(party.first_name)
+        party.last_name = tidy_name_case(party.last_name)
+        update_party_names(party)
+        if party.name != old_name:
+            record_rename(unit, party, old_name)
 
 
 def record_rename(unit: WriteUnit, party: Party, old_name: str) -> None:

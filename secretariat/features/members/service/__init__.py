@@ -32,6 +32,7 @@ from secretariat.features.members.mutations.edit_member import (
     edit_party,
     load_latest_membership,
     set_headcount,
+    tidy_person_name,
     toggle_party_kind,
 )
 from secretariat.features.members.mutations.household_moves import get_home_address, move_household
@@ -261,6 +262,12 @@ class MembersService(
             _set_journal_label(unit, rows, _ARCHIVED if archived else _RESTORED)
             for row in rows:
                 row.is_archived = archived
+
+    def tidy_names(self, party_ids: Sequence[int]) -> None:
+        """Correct, in one step, the names of persons that are written in capitals or in lower case."""
+        with self._store.write(N_("Capitals of names tidied")) as unit:
+            for party_id in party_ids:
+                tidy_person_name(unit, unit.load(Party, party_id))
 
     def delete_members(self, party_ids: Sequence[int]) -> None:
         """Delete members and the persons who were only their contacts.

@@ -23,6 +23,7 @@ from secretariat.hookspecs.window import SearchHost
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.help_request import request_help
 from secretariat.ui.screen_reader import announce
 from secretariat.ui.widgets.basic_controls import KeyCap, ThemedIcon, column, divider_line, label, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import ChipBar
@@ -421,6 +422,8 @@ class SearchPalette(QWidget):
             field.clear() if field.text() else self.dismiss()
         elif event.matches(QKeySequence.StandardKey.Copy) and not field.hasSelectedText():
             self.copy()
+        elif key == Qt.Key.Key_F1:
+            request_help(self)
         elif key == Qt.Key.Key_K and has_control:
             self._pending_action = None  # a new query starts
             field.selectAll()

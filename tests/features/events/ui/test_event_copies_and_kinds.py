@@ -22,6 +22,7 @@ from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.routes import EventSettingsRoute
 from secretariat.features.events.rows import EventRow
 from secretariat.features.events.rules import EventKind, EventState
+from secretariat.features.events.ui.editor import DatesSummary
 from secretariat.ui.shell.app import make_window
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.season_sample import NOW, add_events, build_event
@@ -99,6 +100,17 @@ def test_one_event_is_duplicated_to_the_next_same_weekday(
     hands.press("Ctrl+D")
     hands.press("Ctrl+Return")
     assert (page.panel.detail.row.title, page.panel.detail.row.starts_on) == ("Paie", date(2027, 6, 3))
+
+
+def test_duplicating_does_not_announce_a_copy_that_exists(
+    window: MainWindow, app: Application, hands: SimulatedUser
+) -> None:
+    first, _copy = add_events(app, build_event(date(2027, 5, 13), "Paie"), build_event(date(2027, 6, 3), "Paie"))
+    at_event(window, hands, first)
+    hands.press("Ctrl+D")
+    summary = QApplication.activeModalWidget().findChild(DatesSummary).count.text()
+    hands.press("Escape")
+    assert summary == "Aucun événement à créer. 1 événement existe déjà."
 
 
 def test_several_lines_are_duplicated_given_to_a_club_or_cancelled_at_once(

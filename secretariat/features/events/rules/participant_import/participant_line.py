@@ -13,7 +13,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email
 from secretariat.core.name_recognition import is_civility
-from secretariat.core.text_normalization import capitalize_name, collapse_spaces, split_words
+from secretariat.core.text_normalization import collapse_spaces, split_words, tidy_name_case
 from secretariat.core.total_row_detection import is_total_label
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.rules.tickets import ZERO
@@ -133,7 +133,7 @@ def clean_participant_name(typed: str) -> str:
     """Remove the title from a name and fix its case: « Mme julie PETIT » gives « Julie Petit »."""
     parts = collapse_spaces(typed).split()
     parts = parts[1:] if len(parts) > 1 and is_civility(parts[0]) else parts
-    return " ".join(capitalize_name(part.lower()) if part.isupper() or part.islower() else part for part in parts)
+    return tidy_name_case(" ".join(parts))
 
 
 def parse_email_or_note(typed: str) -> tuple[str, str]:
