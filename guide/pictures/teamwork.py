@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from guide.scene import Scene, Subject, picture
+from secretariat.ui.shell.settings.backups import BackupsSection
 
 
 @picture("partager")
@@ -35,7 +36,9 @@ def password(scene: Scene) -> Subject:
 @picture("sauvegardes")
 def backups(scene: Scene) -> Subject:
     scene.open_settings("backups")
-    return scene.click("Faire une sauvegarde maintenant")
+    scene.find(BackupsSection).backup_now()
+    scene.wait()
+    return scene.dialog
 
 
 @picture("transmettre")

@@ -86,6 +86,7 @@ class SectionSpec:
     Attributes:
         routes: Types of the routes that open it; they are passed to ``SettingsSection.go_to``.
         heading: Title above the consecutive sections that share it.
+        is_essential: Listed from the start; the other sections are behind « Autres réglages ».
         club_label: Replaces ``label`` when all members are persons.
         help_page: Page of the guide that F1 opens, if not the one about the settings.
     """
@@ -96,12 +97,13 @@ class SectionSpec:
     load: Callable[[], Callable[[UiContext], SettingsSection]]
     routes: tuple[type[Route], ...] = ()
     heading: str = ""
+    is_essential: bool = False
     club_label: str = ""
     help_page: str = ""
 
 
 SETTINGS_SECTIONS: Hook[SectionSpec] = Hook()
-"""Sections are listed after « Ce poste ». Those with a heading come last, after the backups and the history."""
+"""The essential sections are listed first, and those with a heading last."""
 
 
 class Menu(enum.Enum):

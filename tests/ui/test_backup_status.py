@@ -7,12 +7,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from PySide6.QtWidgets import QApplication
 
 from secretariat.application.backup_manager import BackupStatus
 from secretariat.features.dashboard.ui.page import HomePage
 from secretariat.ui.backup_status_text import format_backup_status, format_last_backup
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.settings.backups import BackupsSection
+from tests.helpers.ui.menus import click_entry, list_entries
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
@@ -26,7 +28,9 @@ def test_a_second_place_is_chosen_once_and_the_first_page_says_when_a_copy_was_v
     dialog = opened.show_settings("backups")
     settle(opened)
     (section,) = dialog.findChildren(BackupsSection)
-    hands.click(section.mirror_button)
+    hands.click(section.backup_button)
+    menu = QApplication.activePopupWidget()
+    click_entry(hands, menu, list_entries(menu)[-1])
     settle(opened)
     assert "CLE USB" in section.copy_status.detail.text()
     assert len(list(stick.glob("*/*.secretariat"))) == 1

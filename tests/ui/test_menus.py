@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-import shutil
 from collections.abc import Iterator
-from pathlib import Path
 
-import pytest
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QApplication, QMenu, QPushButton, QWidget
 
@@ -78,15 +75,10 @@ def iter_all_menus(window: MainWindow) -> OpenMenus:
         yield from iter_page_menus(window, name)
 
 
-@pytest.mark.parametrize("sample", ["demonstration", "club_demonstration"])
-def test_every_menu_has_at_most_eight_entries_and_none_is_disabled(
-    window: MainWindow, home: Path, request: pytest.FixtureRequest, sample: str
-) -> None:
-    window.open_target(str(shutil.copy(request.getfixturevalue(sample), home / "demo.secretariat")))
-    settle(window)
+def test_every_menu_has_at_most_eight_entries_and_none_is_disabled(either_demonstration: MainWindow) -> None:
     lengths: dict[str, int] = {}
     faults: set[str] = set()
-    for place, menu in iter_all_menus(window):
+    for place, menu in iter_all_menus(either_demonstration):
         entries = list_first_level(menu)
         lengths[place] = max(len(entries), lengths.get(place, 0))
         faults |= {

@@ -14,7 +14,7 @@ import pytest
 from PySide6.QtCore import QCoreApplication, Qt
 from PySide6.QtGui import QColor, QImage
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QComboBox, QLineEdit, QPushButton, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.db.errors import UndoConflictError
@@ -38,7 +38,8 @@ from secretariat.ui.shell.settings.dialog import SettingsDialog, list_sections
 from secretariat.ui.shell.settings.undo_history import HistorySection
 from secretariat.ui.shell.settings.user_name_language_and_theme import WorkstationSection
 from secretariat.ui.shell.welcome_page import WelcomePage
-from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.layout_checks import assert_no_cut_text
+from tests.helpers.ui.screens_steps import walk
 from tests.helpers.ui.windows import settle, until
 
 pytestmark = pytest.mark.leaves_home
@@ -61,14 +62,45 @@ def _section(settings: SettingsDialog, window: MainWindow, key: str) -> Any:
 
 
 @pytest.mark.parametrize("size", [(1366, 768), (1366, 688), (900, 500)])
-def test_every_section_is_whole_and_named(opened: MainWindow, size: tuple[int, int]) -> None:
-    opened.resize(*size)
-    for section in list_sections(opened, opened.context):
-        dialog = opened.show_settings(section.key)
-        settle(opened)
-        assert_accessible(dialog)
+def test_every_section_is_whole_and_named(either_demonstration: MainWindow, size: tuple[int, int]) -> None:
+    window = either_demonstration
+    window.resize(*size)
+    cut_texts = []
+    for section in list_sections(window, window.context):
+        dialog = window.show_settings(section.key)
+        walk(window)
         assert_no_cut_text(dialog)
+        cut_texts += [f"{section.key}: {text}" for text in _iter_cut_field_texts(dialog)]
+        dialog.grab().save(
+            f"/tmp/menus_shots/{size[0]}-{window.context.member_kind.has_organisations}-{section.key}.png"
+        )
         dialog.close()
+    assert not cut_texts, "\n".join(cut_texts)
+
+
+def _iter_cut_field_texts(dialog: QWidget) -> Iterator[str]:
+    """Yield the placeholders and the selected choices that are wider than their field."""
+    for field in filter(QWidget.isVisible, dialog.findChildren(QWidget)):
+        if isinstance(field, QComboBox):
+            text = field.currentText()
+            padding = 36  # with the arrow
+        elif isinstance(field, QLineEdit):
+            text = field.placeholderText()
+            padding = 20
+        else:
+            continue
+        if field.fontMetrics().horizontalAdvance(text) > field.width() - padding:
+            yield text
+
+
+def test_five_sections_are_listed_until_the_others_are_asked_for(settings: SettingsDialog) -> None:
+    def list_titles() -> list[str]:
+        return [entry.text() for entry in settings.nav.findChildren(QPushButton) if entry.isVisible()]
+
+    essentials = ["Cet ordinateur", "Association", "Logo et signatures", "Compte d’envoi", "Sauvegardes"]
+    assert list_titles() == [*essentials, "Autres réglages"]
+    settings.more_button.click()
+    assert list_titles()[:6] == [*essentials, "Fonctionnalités"]
 
 
 def test_without_an_association_only_the_seat_is_set(window: MainWindow) -> None:
@@ -417,7 +449,7 @@ def test_a_backup_is_listed_with_its_members_and_copied_elsewhere(
     opened: MainWindow, settings: SettingsDialog, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     section: BackupsSection = _section(settings, opened, "backups")
-    section.now_button.click()
+    section.backup_now()
     settle(opened)
     backup = section.selected_backup()
     assert backup is not None
@@ -435,11 +467,11 @@ def test_a_backup_is_listed_with_its_members_and_copied_elsewhere(
 
 def test_the_backup_just_made_is_selected(opened: MainWindow, settings: SettingsDialog, qtbot: QtBot) -> None:
     section: BackupsSection = _section(settings, opened, "backups")
-    section.now_button.click()
+    section.backup_now()
     settle(opened)
     older = {line.backup.path for line in section.view.shown_rows()}
     qtbot.wait(1100)  # a backup is named after its second
-    section.now_button.click()
+    section.backup_now()
     settle(opened)
     (new,) = (line.backup for line in section.view.shown_rows() if line.backup.path not in older)
     assert section.selected_backup() == new
@@ -449,7 +481,7 @@ def test_a_backup_is_looked_at_in_a_window_that_changes_nothing(
     opened: MainWindow, settings: SettingsDialog, qtbot: QtBot
 ) -> None:
     section: BackupsSection = _section(settings, opened, "backups")
-    section.now_button.click()
+    section.backup_now()
     settle(opened)
     section.view_backup()
     settle(opened)
@@ -466,7 +498,7 @@ def test_restoring_asks_with_numbers_and_keeps_the_replaced_file(
     opened: MainWindow, settings: SettingsDialog, home: Path, qtbot: QtBot
 ) -> None:
     section: BackupsSection = _section(settings, opened, "backups")
-    section.now_button.click()
+    section.backup_now()
     settle(opened)
     app = opened.context.app
     assert app is not None
@@ -493,7 +525,7 @@ def test_restoring_asks_with_numbers_and_keeps_the_replaced_file(
 
 def test_refusing_to_restore_changes_nothing(opened: MainWindow, settings: SettingsDialog) -> None:
     section: BackupsSection = _section(settings, opened, "backups")
-    section.now_button.click()
+    section.backup_now()
     settle(opened)
     opened.context.ask = lambda *_arguments, **_more: False
     app = opened.context.app

@@ -153,7 +153,7 @@ def _iter_opening_steps(app: Application, file_name: str, successor: str) -> Ite
 
 def _iter_left_behind(app: Application) -> Iterator[str]:
     yield _("The e-mail accounts and their passwords. Enter yours in Settings.")
-    yield _("The second backup location. Choose yours in File › Backups.")
+    yield _("The second backup location. Choose yours in Settings › Backups.")
     if backups := app.backups():
         yield _("The earlier backups. They stay on the former computer, in {folder}", folder=backups[0].path.parent)
     if (status := app.backup_manager.status()) is not None and status.mirror is not None:

@@ -147,6 +147,7 @@ SETTINGS_SECTIONS.add(
         label=N_("Sending account"),
         icon="send",
         load=_load_account_section,
+        is_essential=True,
         help_page="messagerie-autre",
     ),
     order=80,

@@ -65,6 +65,9 @@ class RecordInspector(Inspector):
         self.panel.body.add(None)
 
     def show_summary(self, summary: RecordSummary, actions: Sequence[MenuItem]) -> None:
+        button_count = len(self.buttons)
+        menu_items = [(text, call, condition) for text, call, condition in actions[button_count:] if condition]
+        actions = [*actions[:button_count], *menu_items]
         self._actions = actions
         self.title.setText(summary.title)
         self._subtitle.setText(" · ".join(filter(None, summary.subtitles)))

@@ -115,15 +115,11 @@ class BackupsSection(SettingsSection):
         self.main_window = window
         self._state: _BackupsState | None = None
         self._new_backup: Backup | None = None  # to select once it is listed
-        self.now_button = button(_("Make a backup now"), icon="refresh", on=self._backup_now)
-        self.copy_button = button(_("Copy elsewhere…"), "primary", icon="upload", on=self.copy_elsewhere)
-        fill_layout(self.head, self.now_button, self.copy_button)
+        self.backup_button = button(_("Make a backup…"), "primary", icon="upload", on=self._offer_destinations)
+        fill_layout(self.head, self.backup_button)
         self.copy_status = ResultStrip("info")
-        self.mirror_button = button(_("Second location…"), icon="folder", compact=True, on=self.choose_mirror)
-        self.mirror_button.setToolTip(_("Automatically copy each backup to a USB stick, another disk or the network"))
         self.stop_button = button(_("Stop copying there"), "ghost", compact=True, on=lambda: self._set_mirror(None))
         self.copy_status.add_action(self.stop_button)
-        self.copy_status.add_action(self.mirror_button)
         self.body.add(self.copy_status)
         self.model = RowTableModel(COLUMNS)
         self.view = RowTableView(self.model, row_height=36, lead=12, name=_("Backups"))
@@ -194,6 +190,14 @@ class BackupsSection(SettingsSection):
                 _("Make a backup on a USB stick, in case this computer breaks or is stolen."),
             )
 
+    def _offer_destinations(self) -> None:
+        destinations = [
+            (_("On this computer"), self.backup_now, True),
+            (_("On a USB stick or a disk, once…"), self.copy_elsewhere, True),
+            (_("On a USB stick or a disk, automatically…"), self.choose_mirror, True),
+        ]
+        popup_under_button(build_grouped_menu(self, destinations), self.backup_button)
+
     def choose_mirror(self) -> None:
         """Ask for the backup mirror folder, and copy the latest backup to it."""
         mirror = ask_folder(self, _("Folder for the backups"))
@@ -230,7 +234,7 @@ class BackupsSection(SettingsSection):
         for action_button in (self.view_button, self.restore_button):
             action_button.setEnabled(self.selected_backup() is not None)
 
-    def _backup_now(self) -> None:
+    def backup_now(self) -> None:
         def done(backup: Backup) -> None:
             self._new_backup = backup
 

@@ -20,7 +20,15 @@ from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.shell.settings.backups import BackupsSection
 from secretariat.ui.shell.settings.undo_history import HistorySection
 from secretariat.ui.shell.settings.user_name_language_and_theme import WorkstationSection
-from secretariat.ui.widgets.basic_controls import column, divider_line, label, row, set_layout_spacing
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    divider_line,
+    label,
+    row,
+    set_layout_spacing,
+    set_shown,
+)
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
@@ -31,7 +39,11 @@ _NAV_WIDTH = 220
 def list_sections(window: Any, context: UiContext) -> list[SectionSpec]:
     """List the sections of the settings; without an open association, only that of this computer."""
     computer = SectionSpec(
-        key="seat", label=N_("This computer"), icon="settings", load=lambda: partial(WorkstationSection, window=window)
+        key="seat",
+        label=N_("This computer"),
+        icon="settings",
+        load=lambda: partial(WorkstationSection, window=window),
+        is_essential=True,
     )
     if context.app is None:
         return [computer]
@@ -42,6 +54,7 @@ def list_sections(window: Any, context: UiContext) -> list[SectionSpec]:
         load=lambda: partial(BackupsSection, window=window),
         routes=(BackupsRoute,),
         help_page="sauvegardes",
+        is_essential=True,
     )
     history = SectionSpec(
         key="history",
@@ -51,7 +64,7 @@ def list_sections(window: Any, context: UiContext) -> list[SectionSpec]:
         routes=(HistoryRoute,),
     )
     specs = [computer, *SETTINGS_SECTIONS.enabled(context.features), backups, history]
-    return sorted(specs, key=lambda spec: bool(spec.heading))
+    return sorted(specs, key=lambda spec: (not spec.is_essential, bool(spec.heading)))
 
 
 class SettingsDialog(ModalDialog):
@@ -66,10 +79,17 @@ class SettingsDialog(ModalDialog):
         self._buttons: dict[str, QPushButton] = {}
         self._group = QButtonGroup(self)
         self.nav = Panel("surface", margins=(12, 0, 8, 0), spacing=0)
-        for heading, specs in groupby(self._specs, key=lambda spec: spec.heading):
-            if heading:
-                self.nav.add(row(label(_(heading), "caption"), margins=(10, 2, 0, 0)))
-            self.nav.add(*map(self._build_nav_button, specs))
+        self.nav.add(*(self._build_nav_button(spec) for spec in self._specs if spec.is_essential))
+        other_specs = [spec for spec in self._specs if not spec.is_essential]
+        self.more_button = button(_("Other settings"), "nav", icon="down", on=self._unfold_other_sections)
+        set_shown(self.more_button, bool(other_specs))
+        self._other_sections = Panel("surface", margins=(0, 0, 0, 0), spacing=0)
+        self._other_sections.hide()
+        for heading, specs in groupby(other_specs, key=lambda spec: spec.heading):
+            caption = _(heading) if heading else _("Other settings")
+            self._other_sections.add(row(label(caption, "caption"), margins=(10, 2, 0, 0)))
+            self._other_sections.add(*map(self._build_nav_button, specs))
+        self.nav.add(self.more_button, self._other_sections)
         nav = ScrollColumn(self.nav)
         nav.setFixedWidth(context.theme.px(_NAV_WIDTH))
         self.nav.add(None)
@@ -93,6 +113,10 @@ class SettingsDialog(ModalDialog):
         self._buttons[spec.key] = nav_button
         return nav_button
 
+    def _unfold_other_sections(self) -> None:
+        self._other_sections.show()
+        self.more_button.hide()
+
     def _on_clicked(self, key: str) -> None:
         self.choose(key)
         self._sections[key].activate()
@@ -105,6 +129,8 @@ class SettingsDialog(ModalDialog):
             section = self._sections[key] = spec.load()(self._context)
             self.stack.addWidget(section)
         self.help_page = spec.help_page or SettingsDialog.help_page
+        if not spec.is_essential:
+            self._unfold_other_sections()
         self._buttons[key].setChecked(True)
         self.stack.setCurrentWidget(section)
         for footer_part in (self._rule, self.form_footer):
