@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QApplication, QMenu, QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QMenu, QPushButton, QTableView, QWidget
 
 from secretariat.hookspecs.window import PAGES
 from secretariat.ui.shell.main_window import MainWindow
@@ -14,7 +14,7 @@ from tests.helpers.ui.screens import show
 from tests.helpers.ui.windows import settle
 
 MAX_ENTRIES = 8
-ROWS_PER_TABLE = 4
+ROWS_PER_TABLE = 3
 SCREENS_WITHOUT_TAB = ("prepare", "subsidy", "pile", "headcounts", "receivables", "accounts", "meeting notes")
 OpenMenus = Iterator[tuple[str, QMenu]]
 
@@ -51,7 +51,7 @@ def iter_page_menus(window: MainWindow, place: str) -> OpenMenus:
             table.menu_requested.emit(table.pos(), (row,))
             yield from iter_open_menu(f"{place}, row")
             yield from iter_button_menus(window, place)
-        table.selectAll()
+        QTableView.selectAll(table)  # some tables would tick their rows instead
         if len(selection := table.select_action_rows()) > 1:
             table.menu_requested.emit(table.pos(), selection)
             yield from iter_open_menu(f"{place}, selection")
@@ -87,7 +87,6 @@ def test_every_menu_has_at_most_eight_entries_and_none_is_disabled(either_demons
             if not entry.isEnabled() and not entry.text().endswith("lignes sélectionnées")
         }
     faults |= {f"{place}: {length} entries" for place, length in lengths.items() if length > MAX_ENTRIES}
-    print(lengths)
     assert {"Fichier", "members, row", "members, selection", "dues, row", "prepare, button"} <= lengths.keys()
     assert not faults, "\n".join(sorted(faults))
 

@@ -71,9 +71,6 @@ def test_every_section_is_whole_and_named(either_demonstration: MainWindow, size
         walk(window)
         assert_no_cut_text(dialog)
         cut_texts += [f"{section.key}: {text}" for text in _iter_cut_field_texts(dialog)]
-        dialog.grab().save(
-            f"/tmp/menus_shots/{size[0]}-{window.context.member_kind.has_organisations}-{section.key}.png"
-        )
         dialog.close()
     assert not cut_texts, "\n".join(cut_texts)
 

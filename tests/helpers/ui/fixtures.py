@@ -195,11 +195,3 @@ def _record_gui_thread_sql(_connection: object, _cursor: object, statement: str,
             gui_thread_statements.append(f"{statement} from {frame.f_code.co_filename}:{frame.f_lineno}")
             return
         frame = frame.f_back  # type: ignore[assignment]
-
-
-@pytest.fixture(params=["demonstration", "club_demonstration"])
-def either_demonstration(window: MainWindow, home: Path, request: pytest.FixtureRequest) -> MainWindow:
-    """Return the window on the cluster's demonstration, then on the club's."""
-    window.open_target(str(shutil.copy(request.getfixturevalue(request.param), home / "demo.secretariat")))
-    settle(window)
-    return window
