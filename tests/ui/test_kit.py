@@ -250,7 +250,7 @@ def test_what_can_be_held_back_stays_in_sight_until_it_leaves(qtbot: QtBot, app_
     )
     bar.show_notice(outgoing_notice)
     bar.show_notice(Notice(text="« lettres.pdf » enregistré"))
-    assert bar.text.text() == "« lettres.pdf » enregistré\nDépart dans 3 s"
+    assert bar.text.text() == "« lettres.pdf » enregistré\nEnvoi déjà demandé\u00a0: Départ dans 3 s"
     bar.show_notice(Notice(text="Paiement enregistré", is_undoable=True))
     assert not bar.trigger_countdown_action(), "Ctrl+Z takes back what was done last"
     for _second in range(3):

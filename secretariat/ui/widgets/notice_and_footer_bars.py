@@ -137,7 +137,11 @@ class NoticeBar(QFrame):
 
     def _show_countdown(self) -> None:
         countdown = self._text_at(self._seconds)
-        self._set_text(f"{self._newer.text}\n{countdown}" if self._newer is not None else countdown)
+        if self._newer is None:
+            self._set_text(countdown)
+            return
+        earlier = _("Mailing already requested: {countdown}", countdown=countdown)
+        self._set_text(f"{self._newer.text}\n{earlier}")
 
     def show_message(
         self,

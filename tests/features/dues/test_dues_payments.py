@@ -46,10 +46,10 @@ def test_cancelling_a_payment_or_a_due_names_the_member(app: Application) -> Non
     pay(app, prepare_with_dues(app)["Brume"], "250.00")
     [payment] = app.dues.payments()
     app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Erreur"))
-    assert app.history()[0].label == f"Paiement de {payment.name} annulé"
+    assert app.history()[0].label == "Paiement d’Atelier Brume annulé"
     due = next(row for row in app.dues.campaign_detail(2027).rows if row.name == payment.name)
     app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Erreur"))
-    assert app.history()[0].label == f"Cotisation de {payment.name} annulée"
+    assert app.history()[0].label == "Cotisation d’Atelier Brume annulée"
 
 
 def test_several_payments_settle_a_due_and_keep_their_numbers(app: Application) -> None:

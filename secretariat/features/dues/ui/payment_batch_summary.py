@@ -254,9 +254,11 @@ class PaymentBatchSummary(QObject):
             row(label(pgettext("pile", "Total entered"), "muted"), None, self.entered_label),
             row(self._remaining_title, None, self.remaining_label),
         )
-        self.to_bank, self.count, self.held_label = label("", "fig"), label("", "medium"), label()
+        self.to_bank = label("", "fig")
+        self.count = label("", "medium")
+        self.held_label = label(wrap=True)
         self._held_total = label()
-        self._held_row = wrap_layout(row(ThemedIcon("clock", "info"), self.held_label, None, self._held_total))
+        self._held_row = wrap_layout(row(ThemedIcon("clock", "info"), (self.held_label, 1), self._held_total))
         self._deposit_section, self.checks_label = SidePanelSection(), label("", "small", wrap=True)
         self._deposit_section.add(
             label(_("To deposit"), "small"),

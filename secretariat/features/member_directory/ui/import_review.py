@@ -226,8 +226,6 @@ def _build_columns() -> tuple[TableColumn, ...]:
             key="name",
             title=lambda: _("Name"),
             text=lambda row: row.line.name or "—",
-            kind="two_lines",
-            second=lambda row: row.line.place,
             width=180,
             stretch=1,
         ),
@@ -257,9 +255,7 @@ def _format_detail(line: ImportLine) -> str:
     if not line.is_new or line.reasons:
         return line.summary
     values = [
-        difference.after
-        for difference in line.differences
-        if difference.after and difference.after not in f"{line.name} {line.place}"
+        difference.after for difference in line.differences if difference.after and difference.after not in line.name
     ]
     return " · ".join((*line.warnings, *values))
 
@@ -347,7 +343,7 @@ class ImportReviewStep(QWidget):
             self.chips.add_state(str(status), _(STATUS_LABELS[status]), 0)
         self.chips.add_state(_NON_MEMBER_CHIP, _("Other lines"), 0)
         self.model = RowTableModel(_build_columns(), group=_group_heading, parent=self)
-        self.view = RowTableView(self.model, row_height=46, name=_("Lines of the file"))
+        self.view = RowTableView(self.model, row_height=32, name=_("Lines of the file"))
         self.panel = ImportLinePanel()
         self._side_column = column(self.panel, spacing=10)
         right = ScrollColumn(wrap_layout(self._side_column))

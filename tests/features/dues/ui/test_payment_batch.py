@@ -320,6 +320,17 @@ def test_who_is_named_or_owes_comes_first(
     assert batch.row.read_entry().party_id == party_id
 
 
+def test_deferred_cheques_do_not_widen_the_totals_panel(batch: PaymentBatchView, hands: SimulatedUser) -> None:
+    for name, number in (("nac", "11"), ("cai", "12")):
+        enter(hands, name)
+        hands.type(number)
+        hands.press("Alt+P")
+        enter(hands, "30/9")
+    assert batch.total.held_label.text().startswith("2 chèques")
+    total = batch.total.entered_label
+    assert total.visibleRegion().boundingRect() == total.rect()
+
+
 def test_a_locked_day_is_refused_and_what_was_typed_stays(
     window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
 ) -> None:

@@ -514,7 +514,7 @@ class TextVariantSelector(QWidget):
         self._combo.setCurrentIndex(0)
         self._segment = None
         if 0 < len(counts) <= _MAX_SEGMENTS:
-            options = [(name, f"{name} {count}") for name, count in counts.items()]
+            options = [(name, _("{name}: {value}", name=name, value=count)) for name, count in counts.items()]
             self._segment = SegmentedControl(options, name=_("Versions of the text"))
             self._segment.chosen.connect(self.chosen)
             self._choice.addWidget(self._segment)
