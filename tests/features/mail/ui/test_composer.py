@@ -169,10 +169,10 @@ def write_to(opened: MainWindow, hands: SimulatedUser, count: int) -> MailCompos
     assert isinstance(page, MembersPage)
     page.actions_.write_to(page.view.shown_rows()[:count])
     hands.wait(200)
-    hands.press("Esc")
-    hands.wait(200)
     composer = opened.current_page()
     assert isinstance(composer, MailComposerPage)
+    hands.click(composer.header.back)
+    hands.wait(200)
     return composer
 
 

@@ -73,7 +73,7 @@ def test_checks_and_counts_describe_the_convocation_of_families(opened: MainWind
 def test_quick_message_is_signed_by_its_writer_unless_she_chooses(opened: MainWindow, hands: SimulatedUser) -> None:
     party_ids = opened.context.opened.members.active_ids()
     composer = compose(opened, hands, WriteToMembersRoute(party_ids))
-    hands.press("Esc")
+    hands.click(composer.header.back)
     signers = composer.options.signers
     labels = [signers.itemText(index) for index in range(signers.count())]
     assert labels == ["Moi (Camille Morel)", "La présidente (Françoise Allain)", "Personne"]
@@ -104,7 +104,8 @@ def test_copy_to_the_second_parent_can_be_declined(opened: MainWindow, hands: Si
     composer = compose(opened, hands, WriteToMembersRoute((child,)))
     opened.resize(1366, 768)
     hands.wait(300)
-    hands.press("Esc")
+    assert not composer.message.fault.isVisible()
+    hands.click(composer.header.back)
     hands.wait(300)
     assert composer.options.parent_copies.isVisible()
     assert "2" in composer.foot.send.text()

@@ -386,6 +386,8 @@ class MailComposerPage(BaseComposerPage):
 
     def _update_footer(self) -> None:
         super()._update_footer()
+        if self.editing.is_open:  # a check that ends late must not ask the user to open the editor
+            self.message.show_obstacle("")
         printed = [recipient for recipient in self.recipients.selected() if self.recipients.gets_letter(recipient)]
         bounced_names = [recipient.addressee.name for recipient in printed if recipient.addressee.has_bounced]
         # The envelopes of families are expected to be thicker.
