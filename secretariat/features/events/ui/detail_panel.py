@@ -108,7 +108,9 @@ class EventPanel(SidePanel):
         self.enlarge = icon_button("expand", _("Enlarge"), on=lambda: self.enlarge_requested.emit(True))
         self.back = button(_("Back to the events"), "quiet", icon="back", on=lambda: self.enlarge_requested.emit(False))
         self.back.hide()
-        self.set_head(self.back, 4, self._kind, self._state, None, self.edit, self.more, self.enlarge)
+        # A club's kinds have long names, so they go with the details.
+        pills = (self._state,) if self._is_club else (self._kind, self._state)
+        self.set_head(self.back, 4, *pills, None, self.edit, self.more, self.enlarge)
         self._title = label("", "title", wrap=True)
         self._when = label("", wrap=True)
         self._where = label("", wrap=True)
@@ -162,7 +164,10 @@ class EventPanel(SidePanel):
                 fact_label.sizePolicy().horizontalPolicy(), fact_label.sizePolicy().Policy.Preferred
             )
         when = row(ThemedIcon("clock", "text2", 16), 2, (self._when, 1), spacing=6)
-        facts = wrap_layout(column(self._where_row, self._activity_row, self._price_row, self._book_row, spacing=2))
+        kind_rows = [row(self._kind, None, margins=(0, 2))] if self._is_club else []
+        facts = wrap_layout(
+            column(self._where_row, self._activity_row, self._price_row, self._book_row, *kind_rows, spacing=2)
+        )
         identity.add(row((self._title, 1), self.details), when, self._summary, facts)
         figures = self._figures_row = row(spacing=0)
         self._figures: dict[str, tuple[QLabel, QLabel]] = {}

@@ -162,7 +162,7 @@ def build_wide_participant_columns(is_over: Any, second_line: Any) -> tuple[Tabl
         sign,
         replace(name, kind="text", second=None, sort=last_name_sort_key, min_width=160),
         TableColumn(
-            key="details", title=lambda: _("Registration"), text=second_line, width=280, min_width=180, stretch=2
+            key="details", title=lambda: _("Registration"), text=second_line, width=280, min_width=160, stretch=2
         ),
         TableColumn(
             key="answers",
