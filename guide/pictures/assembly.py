@@ -48,6 +48,8 @@ def statutes(scene: Scene) -> Subject:
 @picture("ag-calendrier", size=(1366, 1000))
 def deadlines(scene: Scene) -> Subject:
     scene.go_to(MeetingRoute(_find_next_assembly(scene)))
+    scene.find(MeetingView).unfold_button.click()
+    scene.wait()
     return scene.crop(scene.find(MeetingDeadlinesCard), margin=8)
 
 

@@ -108,11 +108,11 @@ def test_minutes_show_everything_as_it_was_typed(app: Application, clock: FixedC
     minutes = printed(minutes_text["minutes"])
     for phrase in (
         f"Documents remis : {typed}.",
-        f"Scrutateurs : {typed}.",
+        f"Les votes sont comptés par {typed}.",
         f"4. {typed} Rapporteur : {typed}.",
         "Résolution. Texte.",
         f"n’est pas mise aux voix. {typed[0].upper()}{typed[1:]}.",  # the reason, a sentence of its own
-        f"{typed} Bureau : un siège est à pourvoir.",
+        f"{typed} Bureau : un poste est à pourvoir.",
         f"Candidat : {typed}.",
         f"{typed} (Mme Ève Hu) quitte la séance à 18 h 30.",
     ):

@@ -223,6 +223,7 @@ PAGES.add(
         label=N_("Decisions"),
         routes=(DecisionsRoute,),
         load=_load_decisions_page,
+        needs_organisations=True,
     ),
     order=30,
 )
@@ -242,6 +243,7 @@ PAGES.add(
         label=N_("Minute book"),
         routes=(MinuteBookRoute,),
         load=_load_minute_book_page,
+        needs_organisations=True,
     ),
     order=40,
 )

@@ -265,6 +265,11 @@ class MeetingDetail:
         return self.kind in ASSEMBLIES or self.statutes.sets_quorum
 
     @property
+    def shows_remote(self) -> bool:
+        """Return whether to speak of remote attendance: with a video link, a rule for it, or such an attendee."""
+        return bool(self.video_link or self.statutes.remote_allowed or self.presences.get(AttendanceStatus.REMOTE))
+
+    @property
     def shows_proxies(self) -> bool:
         """Return whether to speak of proxies: allowed at an assembly, or provided for by the statutes for this body."""
         return self.statutes.proxies_allowed if self.kind in ASSEMBLIES else self.statutes.sets_proxies

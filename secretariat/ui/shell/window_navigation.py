@@ -105,8 +105,10 @@ class WindowPagesMixin:
         if self.subtabs is not None and self.subtabs is not subtabs:
             self.subtabs.hide()
         self.subtabs = subtabs
-        if subtabs is not None:
-            subtabs.mark(spec.key)
+        if subtabs is not None and spec.tab is not None:
+            listed = self._list_subtabs(spec.tab)
+            # A page whose sub-tab is hidden counts as a part of the first one.
+            subtabs.mark(spec.key if spec in listed else listed[0].key)
             subtabs.show()
 
     def _get_subtab_row(self, tab: str) -> SubTabs | None:

@@ -60,7 +60,7 @@ def test_votes_on_a_text_that_changed_wait_for_the_chair(
     voting.record_chair_ruling(held.meeting, doubt, are_counted=are_counted)
     with pytest.raises(VoteStateError):
         voting.record_chair_ruling(held.meeting, doubt, are_counted=are_counted)
-    assert f"modifié après avoir reçu 2 voix exprimées à l’avance. La présidence de séance {expected}." in minutes(held)
+    assert f"modifié après avoir reçu 2 voix exprimées à l’avance. La personne qui préside {expected}." in minutes(held)
     held.app.undo()
     assert voting.advance_vote_issues(held.meeting) == (doubt,)
     held.app.redo()
@@ -155,9 +155,9 @@ def test_the_convocation_names_each_election_with_who_stands_and_the_online_vote
     held.add_election(title="Comité d’éthique", seats=1)
     draft = held.app.meetings.convocation_draft(held.meeting)
     assert [" ".join(line.split()) for line in format_candidacy_paragraphs(draft)] == [
-        "Élection du conseil : 2 sièges à pourvoir. Candidatures reçues au 14 mai 2026 :"
+        "Élection du conseil : 2 postes à pourvoir. Candidatures reçues au 14 mai 2026 :"
         " Hugo Pelletan et Lucie Vannier.",
-        "Comité d’éthique : 1 siège à pourvoir.",
+        "Comité d’éthique : 1 poste à pourvoir.",
         "Pour présenter votre candidature, adressez-vous à l’association.",
     ]
     assert "voter en ligne (art. 9)." in " ".join(format_advance_voting_paragraphs(draft.meeting.statutes)[0].split())
@@ -174,6 +174,6 @@ def test_beside_a_written_call_only_several_elections_get_a_line_and_no_name(hel
     assert candidacy_lines() == ["Écrivez au siège."]
     held.add_election(title="Comité d’éthique", seats=1)
     assert candidacy_lines()[1:] == [
-        "Élection du conseil : 2 sièges à pourvoir.",
-        "Comité d’éthique : 1 siège à pourvoir.",
+        "Élection du conseil : 2 postes à pourvoir.",
+        "Comité d’éthique : 1 poste à pourvoir.",
     ]

@@ -101,8 +101,8 @@ def test_the_minutes_tell_that_a_seat_was_declined(app: Application, clock: Fixe
     text = minutes_text(board)
     assert "Candidats :" not in text  # The table names them all.
     assert "| M. Hugo Delmas | 12 | élu |\n| Mme Léa Guérin | 10 | élue |\n| M. Noé Prigent | 8 | non élu |" in text
-    assert "M. Hugo Delmas, élu, renonce à son siège.\n\nMme Léa Guérin est **élue**." in text
-    assert "Guérin est **élue**. Un siège reste vacant." in text
+    assert "M. Hugo Delmas, élu, renonce à son poste.\n\nMme Léa Guérin est **élue**." in text
+    assert "Guérin est **élue**. Un poste reste vacant." in text
 
 
 def test_the_minutes_tell_a_declined_seat_after_the_round_that_it_follows(app: Application, clock: FixedClock) -> None:
@@ -116,9 +116,9 @@ def test_the_minutes_tell_a_declined_seat_after_the_round_that_it_follows(app: A
     hold_round(board, clock, election, {noé: 9})
     text = minutes_text(board)
     second, third = text.index("**Deuxième tour**"), text.index("**Troisième tour**")
-    for sentence in ("M. Hugo Delmas, élu, renonce à son siège.", "Mme Léa Guérin, élue, renonce à son siège."):
+    for sentence in ("M. Hugo Delmas, élu, renonce à son poste.", "Mme Léa Guérin, élue, renonce à son poste."):
         assert second < text.index(sentence) < third
-    assert "M. Noé Prigent est **élu**. Un siège reste vacant." in text
+    assert "M. Noé Prigent est **élu**. Un poste reste vacant." in text
     assert "est **élu**" not in text[:third]
 
 
@@ -141,7 +141,7 @@ def test_everybody_elected_may_decline(app: Application, clock: FixedClock) -> N
     hold_round(board, clock, election, {hugo: 12})
     app.voting.withdraw_candidate(hugo)
     assert app.voting.close_election(election) == ()
-    assert "M. Hugo Delmas, élu, renonce à son siège.\n\nUn siège reste vacant." in minutes_text(board)
+    assert "M. Hugo Delmas, élu, renonce à son poste.\n\nUn poste reste vacant." in minutes_text(board)
     assert "Personne n’est élu." not in minutes_text(board)
 
 
@@ -160,7 +160,7 @@ def test_an_election_ends_when_nobody_stands_for_the_seats_left(app: Application
     assert sitting_people(board, election) == {"Hugo Delmas"}
     text = minutes_text(board)
     assert "Mme Léa Guérin et M. Noé Prigent retirent leur candidature." in text
-    assert "M. Hugo Delmas est **élu**. Un siège reste vacant." in text
+    assert "M. Hugo Delmas est **élu**. Un poste reste vacant." in text
 
 
 def test_a_further_round_is_given_up_only_when_the_seats_are_left_vacant_on_purpose(
@@ -175,7 +175,7 @@ def test_a_further_round_is_given_up_only_when_the_seats_are_left_vacant_on_purp
     assert_undoable(app, lambda: app.voting.close_election(election, leaves_vacant=True))
     assert not app.voting.election(election).needs_next
     assert sitting_people(board, election) == {"Hugo Delmas"}
-    assert "M. Hugo Delmas est **élu**. Un siège reste vacant." in minutes_text(board)
+    assert "M. Hugo Delmas est **élu**. Un poste reste vacant." in minutes_text(board)
 
 
 def test_an_election_that_elected_nobody_ends_with_all_its_seats_vacant(app: Application, clock: FixedClock) -> None:
@@ -184,7 +184,7 @@ def test_an_election_that_elected_nobody_ends_with_all_its_seats_vacant(app: App
     hugo, léa = stand(board, election, "Hugo", "Léa")
     hold_round(board, clock, election, {hugo: 7, léa: 6})
     assert app.voting.close_election(election, leaves_vacant=True) == ()
-    assert "Personne n’est élu. 2 sièges restent vacants." in minutes_text(board)
+    assert "Personne n’est élu. 2 postes restent vacants." in minutes_text(board)
 
 
 def test_leaving_seats_vacant_does_not_replace_the_vote(app: Application, clock: FixedClock) -> None:
@@ -241,7 +241,7 @@ def test_closing_the_sitting_leaves_the_seats_of_a_round_that_was_not_held_vacan
     hold_round(board, clock, election, {hugo: 12, léa: 5})
     assert_undoable(app, lambda: app.live_meeting.close_meeting(board.meeting))
     assert sitting_people(board, election) == {"Hugo Delmas"}
-    assert "M. Hugo Delmas est **élu**. Un siège reste vacant." in minutes_text(board)
+    assert "M. Hugo Delmas est **élu**. Un poste reste vacant." in minutes_text(board)
 
 
 def test_the_sitting_does_not_close_while_somebody_elected_cannot_take_the_seat(

@@ -143,7 +143,7 @@ def test_ballots_say_the_seats_and_the_most_names(app: Application) -> None:
     file = io.BytesIO()
     app.minutes.print_ballots(election_id, file)
     text = flat(" ".join(texts(file.getvalue())))
-    assert text.count("2 sièges à pourvoir · 2 noms au maximum · 1 voix") == 4
+    assert text.count("2 postes à pourvoir · 2 noms au maximum · 1 voix") == 4
     assert text.count("Karim Khelifi, Abeille Data") == 4
     assert "Odette Roy" not in text
     assert "Un bulletin avec plus de 2 noms est nul" in text

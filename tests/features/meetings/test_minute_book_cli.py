@@ -34,7 +34,7 @@ def test_minutes_go_to_the_register_by_commands_and_their_paper_is_compared(
         return run("--db", demo, "register", *arguments)
 
     assert "brouillon" in register("correct", draft).err
-    fingerprint = register("finish", draft).out.partition("SHA-256 ")[2].strip()
+    fingerprint = register("finish", draft).out.partition(" code ")[2].strip()
     assert "--on" in register("approve", draft).err  # today does not stand for the day of the approval
     day = next(row["starts_at"] for row in meetings if row["reference"] == draft)[:10]
     for step, *more in (("correct",), ("finish",), ("approve", "--on", day), ("pack", str(tmp_path))):

@@ -99,10 +99,8 @@ def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature
         "**Texte présenté** : Oui. **Texte modifié en séance**, proposé par M. Baron : Oui, demain.": lambda: (
             writing.write_resolution(amended)
         ),
-        "Résolution **adoptée** par 15 voix pour et une contre. 17 voix peuvent s’exprimer, détenues par 17 membres"
-        " présents. [15 h 35] M. Hugo Delmas quitte": lambda: writing.correct_movement(
-            moved(app, meeting, "Hugo", at(15, 35))
-        ),
+        "Résolution **adoptée** par 15 voix pour et une contre. 17 voix peuvent s’exprimer."
+        " [15 h 35] M. Hugo Delmas quitte": lambda: writing.correct_movement(moved(app, meeting, "Hugo", at(15, 35))),
         "[16 h] La séance, suspendue à 16 h, reprend à 16 h 05. [16 h 10]": lambda: writing.correct_pause(
             CorrectPause(meeting_id=meeting, from_at=at(16, 0), to_at=at(16, 5))
         ),

@@ -44,9 +44,9 @@ def test_who_voted_before_the_sitting_is_said_to_have(app: Application, clock: F
     vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
     text = written(app, sample.meeting_id)
-    assert ("2 membres présents, un qui a seulement voté avant la séance et 2 absents") in text
+    assert ("2 membres présents, un autre ayant voté à l’avance et 2 absents") in text
     assert "Résolution **adoptée** à l’unanimité (3 voix)." in text
-    assert ("3 voix peuvent s’exprimer : 2 détenues par 2 membres présents et une exprimée en ligne.") in text
+    assert ("3 voix peuvent s’exprimer : 2 en séance et une en ligne.") in text
     assert "pris part au vote" not in text
 
 
@@ -58,7 +58,7 @@ def test_who_voted_before_and_came_makes_up_the_number_of_voters(app: Applicatio
     app.service(EvotingService).import_online_votes(ImportOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
     in_session(app, clock, sample.meeting_id, sample.members["Perdue"], sample.members["Tramontane"])
     text = written(app, sample.meeting_id)
-    assert "un qui a seulement voté avant la séance" in text
+    assert "un autre ayant voté à l’avance" in text
     assert "2 votants, 2 voix. L’un de ces votants est déjà compté parmi les présents ou représentés." in text
 
 

@@ -39,6 +39,8 @@ from secretariat.features.meetings.minutes.rules.names_and_numbers import (
 from secretariat.features.meetings.minutes.rules.vote_text import (
     build_election_blocks,
     build_resolution_blocks,
+    build_usual_rule_blocks,
+    find_usual_rules,
     format_resolution_result,
 )
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
@@ -328,12 +330,12 @@ def election(elected: tuple[FormattedName, ...], seats: int = 2) -> ElectionFact
 def test_an_election_tells_its_rounds_and_who_is_elected() -> None:
     text = "\n".join(build_election_blocks(election((WOMAN, MAN)))).replace(NBSP, " ").replace(NARROW, " ")
     for words in (
-        "2 sièges sont à pourvoir. Le scrutin est secret.",
+        "2 postes sont à pourvoir. Le scrutin est secret.",
         "**Premier tour** : 101 bulletins, 1 blanc, 2 nuls, 98 suffrages exprimés. Majorité absolue : 50 voix.",
-        "Sièges pourvus à ce tour : 1 sur 2 ; un autre tour est nécessaire.",
+        "Postes pourvus à ce tour : 1 sur 2 ; un autre tour est nécessaire.",
         "**Deuxième tour** : 99 bulletins, 0 blanc, 1 nul, 98 suffrages exprimés. Majorité relative : le plus"
         " grand nombre de voix l’emporte.",
-        "Sièges pourvus à ce tour : 1 sur 1. À égalité de voix, la personne la plus âgée l’emporte : M. Karim Khelifi.",
+        "Postes pourvus à ce tour : 1 sur 1. À égalité de voix, la personne la plus âgée l’emporte : M. Karim Khelifi.",
         "| Mme Hélène Fournier | 50 | élue |",
         "| M. Karim Khelifi | 49 | élu |",
         "À égalité de voix, la personne la plus âgée l’emporte : M. Karim Khelifi.",
@@ -349,14 +351,14 @@ def test_an_election_names_its_body_and_lists_the_beaten_below_the_elected() -> 
     counted = (replace(her, against=51, is_elected=False), replace(him, is_elected=True))
     round_ = replace(fact.rounds[0], candidates=counted, is_approved=True)
     text = " ".join(" ".join(build_election_blocks(replace(fact, body="Bureau", rounds=(round_,)))).split())
-    assert "Bureau : 2 sièges sont à pourvoir." in text
+    assert "Bureau : 2 postes sont à pourvoir." in text
     assert text.index("| élu |") < text.index("| non élue |")
 
 
 def test_elected_women_agree_in_the_feminine_and_empty_seats_are_said() -> None:
     text = "\n".join(build_election_blocks(election((WOMAN,)))).replace(NBSP, " ")
     assert "Mme Hélène Fournier est **élue**." in text
-    assert "Le mandat prend fin le 30 juin 2030. Un siège reste vacant." in text
+    assert "Le mandat prend fin le 30 juin 2030. Un poste reste vacant." in text
     assert "| M. Karim Khelifi | 49 | non élu |" in text
 
 
@@ -569,3 +571,14 @@ def test_a_vote_out_of_its_turn_drags_no_other_point_ahead(voted: str, expected:
 def test_a_sitting_closed_in_its_opening_minute_ends_the_same_day() -> None:
     text = minutes_text(meeting(opened_at=time(9, 5), closed_at=time(9, 5))).replace(NBSP, " ")
     assert "La séance est levée à 9 h 05." in text
+
+
+def test_votes_that_can_be_cast_are_stated_once_and_again_only_where_they_differ() -> None:
+    usual = vote(VoteTally(for_count=26), vote_count=26, present_count=6, advance_count=20)
+    amended = vote(VoteTally(for_count=6), vote_count=6, present_count=6)
+    sentence = f"26 voix peuvent s’exprimer{NBSP}: 6 en séance et 20 en ligne."
+    assert f"Pour chaque résolution, {sentence}" in build_usual_rule_blocks([usual, usual])[0]
+    assert f"Sauf mention contraire, {sentence}" in build_usual_rule_blocks([usual, usual, amended])[0]
+    context = find_usual_rules([usual, usual, amended])
+    assert "s’exprimer" not in " ".join(build_resolution_blocks(usual, context))
+    assert "6 voix peuvent s’exprimer." in " ".join(build_resolution_blocks(amended, context))

@@ -177,7 +177,7 @@ def test_the_minutes_say_that_one_waited_for_another_holder(handed: Handed) -> N
     handed.clock.instant = at(15, 40)
     handed.app.proxies.distribute(handed.meeting)
     text = handed.minutes()
-    assert "quitte la séance à 15 h 10 ; le pouvoir de Mme Inès Carlier doit être confié à un autre mandataire." in text
+    assert "quitte la séance à 15 h 10 ; le pouvoir de Mme Inès Carlier doit être confié à une autre personne." in text
     assert "Mme Léa Guérin revient en séance à 15 h 15." in text
     assert "pouvoir de Mme Inès Carlier est remis à M. Jules Baron à 15 h 40." in text
     assert "plus valable" not in text

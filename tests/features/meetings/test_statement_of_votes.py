@@ -64,7 +64,7 @@ def test_candidates_are_held_with_their_yes_and_their_no(app: Application, clock
         (False, "Contre", "11", ""),
         (False, "Pour", "5", ""),
         (False, "Total des bulletins", "17", ""),
-        (True, "Pour", "15", "Obtient un siège"),
+        (True, "Pour", "15", "Obtient un poste"),
     ]
 
 

@@ -194,7 +194,7 @@ def test_absences_without_excuse_are_said_before_the_next_board(app: Application
     assert len(warnings) == 1
     assert warnings[0] == (
         "Réunions manquées sans excuse par Hugo Delmas\u00a0: 1 sur 1 (17/06/2027)."
-        " Nombre d’absences qui fait perdre le siège selon les statuts\u00a0: 1 (art. 9)."
+        " Nombre d’absences qui fait perdre le poste selon les statuts\u00a0: 1 (art. 9)."
     )
     assert app.meetings.absences(date(2027, 6, 16)) == ()
     (row,) = app.meetings.absences(date(2027, 6, 17))

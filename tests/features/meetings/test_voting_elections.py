@@ -99,7 +99,7 @@ def test_a_lot_drawn_because_the_days_are_unknown_is_told_as_the_lot(app: Applic
     assert explanation == [
         "16 suffrages exprimés : 17 bulletins moins 0 blanc et 1 nul.",
         "Majorité relative : le plus grand nombre de voix l’emporte.",
-        "Sièges pourvus à ce tour : 1 sur 1.",
+        "Postes pourvus à ce tour : 1 sur 1.",
         "À égalité de voix, la personne tirée au sort l’emporte : Léa Guérin.",
     ]
 

@@ -49,7 +49,7 @@ def test_each_candidate_is_approved_where_the_statutes_say_so(app: Application, 
     text = written(app, board.meeting)
     assert "| 7 | 10 | non élu |" in text
     assert "Guérin (15 oui, 0 non) et " in text
-    assert "(8 oui, 2 non). Un siège reste vacant." in text
+    assert "(8 oui, 2 non). Un poste reste vacant." in text
 
 
 def test_a_whole_list_is_elected_by_one_vote_which_gives_the_mandates(app: Application, clock: FixedClock) -> None:

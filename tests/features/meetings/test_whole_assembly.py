@@ -266,7 +266,7 @@ def facts() -> tuple[str, ...]:
         "partie à la convention",
         "rejetée",
         "Dixième résolution",
-        "2 sièges sont à pourvoir. Le scrutin est secret.",
+        "2 postes sont à pourvoir. Le scrutin est secret.",
         "Premier tour : 120 bulletins, 3 blancs, 1 nul, 116 suffrages exprimés. Majorité absolue : 59 voix.",
         "Deuxième tour : 118 bulletins, 2 blancs",
         "sont élus",

@@ -65,7 +65,7 @@ def test_a_club_ends_where_the_new_firm_is_no_member_and_a_seat_without_anybody_
     club = app.merge.preview_departure(he.contact).clubs[0]
     move(app, he, organisation_id=he.members["Bocage"], successor_id=None, clubs=frozenset({club.id}), since=app.today)
     assert len(mandates(app)) == 2
-    assert tasks(app)[0].startswith("Siège à pourvoir")
+    assert tasks(app)[0].startswith("Poste à pourvoir")
     assert app.members.member(he.person).email == NEW_MAIL
 
 

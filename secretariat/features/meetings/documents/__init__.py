@@ -288,7 +288,7 @@ class ConvocationBuilder:
         return AttendanceSheetContent(
             letterhead=build_letterhead(draft.association, draft.logo),
             title=_("Hand delivery of the convocation {to_meeting}", to_meeting=_(TO_MEETING[meeting.kind])),
-            facts=(capitalise_first(format_meeting_time(meeting.held_on, meeting.starts)), meeting.reference),
+            facts=(capitalise_first(format_meeting_time(meeting.held_on, meeting.starts)),),
             rows=tuple(AttendanceSheetRow(number=row.number, name=row.name, detail=row.representative) for row in rows),
             headings=(
                 _("Name and organisation") if draft.association.member_kind.has_organisations else _("Name"),

@@ -34,7 +34,7 @@ def build_minutes_document(draft: MinutesDraft) -> MinutesContent:
     return MinutesContent(
         letterhead=build_letterhead(draft.association, draft.logo),
         title=_("Minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
-        subtitle=f"{capitalise_first(format_meeting_time(meeting.held_on, meeting.starts))} · {meeting.reference}",
+        subtitle=capitalise_first(format_meeting_time(meeting.held_on, meeting.starts)),
         state="" if meeting.minutes_state in LOCKED_MINUTES else _("Draft"),
         facts=_build_facts(draft),
         agenda=tuple(item.title for item in meeting.agenda),
@@ -61,7 +61,7 @@ def build_attendance_document(draft: MinutesDraft) -> AttendanceSheetContent:
         spare_line_count=_SPARE_LINES,
         totals=(
             (pgettext("total", "Present"), ""),
-            (pgettext("total", "Remote"), ""),
+            *([(pgettext("total", "Remote"), "")] if meeting.shows_remote else []),
             (pgettext("total", "Represented"), ""),
             (_("Votes"), ""),
         ),

@@ -233,7 +233,8 @@ MIN_FINGERPRINT_DIGITS = 16
 """Minimum length of a typed fingerprint: forging 16 matching digits takes 2⁶⁴ attempts."""
 
 _PRINTED = re.compile(
-    r"SHA.?256[\s:]*(?P<own>[0-9a-f]{64})(?![0-9a-f])|(?<![0-9a-z])(?P<quoted>[0-9a-f]{8}(?:[\s>]+[0-9a-f]{8}){7})\b"
+    r"(?:SHA.?256|\bcode)[\s:]*(?P<own>[0-9a-f]{64})(?![0-9a-f])"  # older minutes say « SHA-256 »
+    r"|(?<![0-9a-z])(?P<quoted>[0-9a-f]{8}(?:[\s>]+[0-9a-f]{8}){7})\b"
 )
 _TYPED = re.compile(rf"[0-9a-f]{{{MIN_FINGERPRINT_DIGITS},64}}")
 
@@ -273,12 +274,13 @@ def format_sealed_name(number: int) -> str:
 
 def format_fingerprint_footer(name: str, fingerprint: str) -> str:
     """Format the footer printed on the last page of finished minutes."""
-    return f"{name} · SHA-256 {fingerprint}"
+    # The word before the digits is not translated, so that a document is recognised in any language.
+    return _("{name} · To verify this document: {code}", name=name, code=f"code {fingerprint}")
 
 
 def format_fingerprint_citation(name: str, fingerprint: str) -> str:
     """Format the line by which another document cites a signed one."""
-    return f"{name} · SHA-256 {format_fingerprint(fingerprint)}"
+    return format_fingerprint_footer(name, format_fingerprint(fingerprint))
 
 
 def extract_fingerprints(page: str) -> list[FingerprintEvidence]:
@@ -293,10 +295,10 @@ def extract_fingerprints(page: str) -> list[FingerprintEvidence]:
 
 def parse_typed_fingerprint(text: str) -> FingerprintEvidence:
     """Parse a whole or partial fingerprint entered by the user. Raises ``NoFingerprintError``."""
-    digits = _strip_separators(re.split(r"sha.?256[\s:]*", text.lower())[-1])
+    digits = _strip_separators(re.split(r"(?:sha.?256|code)[\s:]*", text.lower())[-1])
     if not _TYPED.fullmatch(digits):
         raise NoFingerprintError(
-            N_("Enter at least the first {count} characters after “SHA-256” (digits and letters a to f)."),
+            N_("Enter at least the first {count} characters of the code on the last page (digits and letters a to f)."),
             count=MIN_FINGERPRINT_DIGITS,
         )
     return FingerprintEvidence(fingerprint=digits)

@@ -173,7 +173,10 @@ class AttendanceView(MeetingSubview, ScanHandler):
         marks.addWidget(label(_("Mark the selection as:"), "small"))
         for letter, presence in _PRESENCE_KEYS.items():
             mark_button = button(_(PRESENCE_LABELS[presence]), compact=True, on=partial(self.mark_selected, presence))
-            marks.addWidget(wrap_layout(row(mark_button, KeyCap(letter.name.removeprefix("Key_")), spacing=4)))
+            mark = wrap_layout(row(mark_button, KeyCap(letter.name.removeprefix("Key_")), spacing=4))
+            marks.addWidget(mark)
+            if presence is AttendanceStatus.REMOTE:
+                self._remote_mark = mark
             if presence is AttendanceStatus.REPRESENTED:
                 marks.addWidget(self.holder)
         self.clear_button = button(_("Clear the attendance"), "quiet", compact=True, on=self._clear_attendance)
@@ -241,6 +244,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         is_to_write = detail.held_on <= detail.today and detail.minutes_state not in LOCKED_MINUTES
         self._may_admit = is_to_write and detail.state is not MeetingState.OPEN
         self.next_button.setVisible(is_to_write)
+        self._remote_mark.setVisible(detail.shows_remote or self._context.member_kind.has_organisations)
         is_committee = detail.kind not in ASSEMBLIES and detail.minutes_state not in LOCKED_MINUTES
         self._committee = (CommitteeKind(detail.kind.value), detail.body_id) if is_committee else None
         self.header.set_texts(_("Attendance"), detail.title)

@@ -167,7 +167,7 @@ class StatuteChecksCard(CardPanel):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(16, 10, 16, 12), spacing=8, parent=parent)
         self.heading = SectionTitle(
-            _("Rules of the statutes"), link=_("Show the calculation"), on_link=self.toggle_computation, role="sub"
+            _("Points to check"), link=_("Show the calculation"), on_link=self.toggle_computation, role="sub"
         )
         self._holder = QWidget()
         self._lines = column()

@@ -166,10 +166,10 @@ def build_voting_right_pill(row: RollEntry | RecipientRow) -> PillSpec:
     return PillSpec(text=text, tone="bad" if is_dues else "neutral", sign="act" if is_dues else "none")
 
 
-def build_meeting_steps(meeting: MeetingDetail) -> tuple[ProgressStep, ...]:
+def build_meeting_steps(meeting: MeetingDetail, *, is_club: bool = False) -> tuple[ProgressStep, ...]:
     """Build the progress steps of a meeting, without those that its rules do not call for.
 
-    Skipped steps are not marked as done.
+    Skipped steps are not marked as done. A club reaches attendance and votes through the main button.
     """
     is_convened = meeting.convened_on is not None and not (meeting.to_send_count or meeting.unconvened)
     is_held = meeting.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED) or meeting.held_on < meeting.today
@@ -206,7 +206,7 @@ def build_meeting_steps(meeting: MeetingDetail) -> tuple[ProgressStep, ...]:
         (MeetingStep.MINUTES, pgettext("step", "Minutes"), minutes_label, is_written),
     ]
     left_out = set() if meeting.shows_proxies else {MeetingStep.PROXIES}
-    if meeting.is_informal:
+    if meeting.is_informal or (is_club and not meeting.is_typed_up):
         left_out |= {MeetingStep.ATTEND, MeetingStep.VOTE}
     if meeting.is_typed_up:
         left_out |= {MeetingStep.PREPARE, MeetingStep.CONVENE, MeetingStep.PROXIES}
@@ -258,7 +258,7 @@ def get_filter_key(kind: MeetingKind) -> str:
 
 
 def format_date_and_venue(meeting: MeetingDetail, *, is_short: bool = False) -> str:
-    """Format a meeting's date, time, venue and reference on one line; only date and time if ``is_short``."""
+    """Format a meeting's date, time and venue on one line; only date and time if ``is_short``."""
     when = format_date_and_time(meeting.held_on, meeting.starts)
     if is_short:
         return when
@@ -267,7 +267,7 @@ def format_date_and_venue(meeting: MeetingDetail, *, is_short: bool = False) -> 
         venue = _("{place}, and video link", place=venue)
     elif meeting.video_link:
         venue = _("by video link")
-    return " · ".join(part for part in (when, venue, meeting.reference) if part)
+    return " · ".join(part for part in (when, venue) if part)
 
 
 def list_meeting_kinds(features: Collection[str], kept: MeetingKind | None = None) -> list[tuple[MeetingKind, str]]:

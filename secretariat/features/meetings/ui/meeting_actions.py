@@ -23,7 +23,7 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
-from secretariat.features.meetings.routes import MeetingStep, SendConvocationRoute
+from secretariat.features.meetings.routes import DecisionsRoute, MeetingStep, MinuteBookRoute, SendConvocationRoute
 from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
 from secretariat.features.meetings.rules import LOCKED_MINUTES, AssemblyPart, MeetingState, MinutesState, awaits_closing
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
@@ -229,9 +229,6 @@ class MeetingActions(QObject):
     def _save_resolution(self, command: SaveResolution) -> None:
         self.resolution_editor.execute_command(self._context, command, self._app.voting.save_resolution)
 
-    def _open_from_menu(self, document: DocumentRow, _checked: bool = False) -> None:
-        self.files.open_document(document)
-
     # Tools of optional features
 
     def find_tool(self, step: MeetingStep) -> MeetingTool | None:
@@ -348,14 +345,19 @@ class MeetingActions(QObject):
         menu.addAction(_("Convocations…"), self.compose_convocations)
         menu.addAction(_("Attendance sheet…"), self.print_attendance)
         menu.addAction(_("Minutes as PDF…"), self.print_minutes)
-        menu.addAction(_("Minutes for Word…"), self.export_minutes_to_word)
+        others = PlainMenu(menu)
+        others.setTitle(_("Other documents"))
+        menu.addMenu(others)
+        others.addAction(_("Minutes for Word…"), self.export_minutes_to_word)
         if self._detail is not None:
-            self.print_actions.populate_menu(menu, self._detail)
-        if self._detail is not None and any(document.digest for document in self._detail.documents):
-            menu.addSeparator()
+            self.print_actions.populate_menu(others, self._detail)
+            others.addSeparator()
             for document in self._detail.documents:
                 if document.digest:
-                    menu.addAction(document.title).triggered.connect(partial(self._open_from_menu, document))
+                    others.addAction(document.title, partial(self.files.open_document, document))
+        others.addSeparator()
+        others.addAction(_("Register of minutes"), partial(self._context.go_to, MinuteBookRoute()))
+        others.addAction(_("All decisions"), partial(self._context.go_to, DecisionsRoute()))
         menu.popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))
 
     @needs(Permission.SECRETARIAT)

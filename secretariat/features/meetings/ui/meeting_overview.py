@@ -135,7 +135,7 @@ class MeetingQuorumCard(CardPanel):
         self.heading.text.setText(_("Quorum") if attending_count or quorum.threshold is None else _("Quorum to reach"))
         self.article.setText(_("{article} of the statutes", article=quorum.article) if quorum.article else "")
         figure, caption = (
-            (str(attending_count), _("present, {needed} required", needed=needed))
+            (str(attending_count), _("for {needed} required", needed=needed))
             if attending_count
             else (str(needed), _("required of {base}", base=quorum.base))
         )
@@ -373,8 +373,6 @@ class AgendaCard(CardPanel):
             role="sub",
         )
         self.heading.setContentsMargins(16, 0, 16, 0)
-        self.fixed = Pill(_("Locked once sent"), "neutral", "none", small=True)
-        self.heading.insert(self.fixed)
         self.items = AgendaList()
         self.empty = label("", "small", wrap=True)
         self.empty.setContentsMargins(16, 0, 16, 6)
@@ -431,10 +429,6 @@ class AgendaCard(CardPanel):
         self.empty.setText(
             _("No item yet.") if detail.is_informal else _("The agenda is empty. Only listed items can be voted on.")
         )
-        self.fixed.set_state(
-            _("Locked once sent") if detail.state is MeetingState.DRAFT else _("Locked"), "neutral", "none"
-        )
-        self.fixed.setVisible(not detail.is_informal)
         if self.heading.link is not None:
             self.heading.link.setVisible(not is_over)
 
@@ -442,6 +436,10 @@ class AgendaCard(CardPanel):
 RIGHT_WIDTH = 352
 SIDE_WIDTH = 440
 _STACKED_BELOW = 820
+
+
+def _is_coming(detail: MeetingDetail) -> bool:
+    return detail.state in (MeetingState.DRAFT, MeetingState.CONVENED) and detail.held_on >= detail.today
 
 
 class MeetingView(QFrame):
@@ -454,9 +452,11 @@ class MeetingView(QFrame):
     member_requested = Signal(int)
     earlier_statutes_requested = Signal()
 
-    def __init__(self, parent: QWidget | None = None) -> None:
+    def __init__(self, parent: QWidget | None = None, *, is_club: bool = False) -> None:
         super().__init__(parent)
         self.setProperty("panel", "window")
+        self._is_club = is_club
+        self._is_folded = is_club
         self.detail: MeetingDetail | None = None
         self.roll: RollDetail | None = None
         self.plan: MeetingPlan | None = None
@@ -497,7 +497,8 @@ class MeetingView(QFrame):
         self.show_advice(False, {})
         left.add(self.agenda, self.documents, self.planning, None)
         self.summary_panel = Panel("window", margins=(0,), spacing=12)
-        self.summary_panel.add(self.rules, self.quorum, None)
+        self.unfold_button = button(_("Show the voters and deadlines"), "link", compact=True, on=self._unfold)
+        self.summary_panel.add(self.rules, self.quorum, row(self.unfold_button, None), None)
         self.right = self.summary_panel
         body = Panel("window", margins=(20, 12, 20, 16), spacing=0)
         self._columns = QBoxLayout(QBoxLayout.Direction.LeftToRight)
@@ -526,18 +527,32 @@ class MeetingView(QFrame):
         self._update_header()
         spec = labels_and_status_pills.build_meeting_state_pill(detail)
         self.pill.set_state(spec.text, spec.tone, spec.sign)
-        self.rail.set_steps(labels_and_status_pills.build_meeting_steps(detail))
+        self.rail.set_steps(labels_and_status_pills.build_meeting_steps(detail, is_club=self._is_club))
         self.agenda.show_detail(detail)
-        is_coming = detail.state in (MeetingState.DRAFT, MeetingState.CONVENED) and detail.held_on >= detail.today
+        is_coming = _is_coming(detail)
         self.agenda.show_suggestions(suggestions if is_coming and detail.first_meeting_id is None else ())
         self.documents.show_documents(detail.documents)
-        self.planning.show_plan(plan if is_coming and plan is not None and len(plan.deadlines) > 1 else None)
         has_children = any(find_guardian_note(row.reasons) or is_too_young_to_vote(row.reasons) for row in roll.entries)
         self.rules.show_detail(detail, plan if is_coming else None, has_children=has_children)
         self.quorum.roll.setVisible(detail.kind in ASSEMBLIES)
-        self.quorum.setVisible(detail.shows_quorum)
+        self._show_optional_cards()
         self.right.setVisible(self.side.isHidden() and not detail.is_informal)
         self._update_main_button(detail)
+
+    def _show_optional_cards(self) -> None:
+        """Show the deadlines and the quorum. A club's assembly folds them, except a quorum that must be reached."""
+        if self.detail is None or self.roll is None:
+            return
+        is_folded = self._is_folded and self.detail.kind in ASSEMBLIES
+        has_deadlines = _is_coming(self.detail) and self.plan is not None and len(self.plan.deadlines) > 1
+        needs_quorum = self.roll.quorum.threshold is not None
+        self.planning.show_plan(self.plan if has_deadlines and not is_folded else None)
+        self.quorum.setVisible(self.detail.shows_quorum and (needs_quorum or not is_folded))
+        self.unfold_button.setVisible(is_folded and (has_deadlines or not needs_quorum))
+
+    def _unfold(self) -> None:
+        self._is_folded = False
+        self._show_optional_cards()
 
     def show_later_statutes(self, first_on: date | None) -> None:
         """Offer to apply the statutes that the meeting ignores, given their date; None hides the offer."""

@@ -80,11 +80,7 @@ def _build_columns(zone: Callable[[], ZoneInfo]) -> tuple[TableColumn, ...]:
             key="fingerprint",
             title=lambda: _("Verification code"),
             text=lambda row: format_fingerprint(row.printed[:MIN_FINGERPRINT_DIGITS]),
-            second=lambda row: _(
-                "seal: {fingerprint}", fingerprint=format_fingerprint(row.fingerprint[:MIN_FINGERPRINT_DIGITS])
-            ),
             width=196,
-            kind="two_lines",
             tip=lambda row: format_fingerprint(row.printed),
             is_sortable=False,
         ),
@@ -92,7 +88,7 @@ def _build_columns(zone: Callable[[], ZoneInfo]) -> tuple[TableColumn, ...]:
 
 
 def _format_meeting_line(row: SealRow) -> str:
-    return _("{reference}, held on {date}", reference=row.reference, date=format_short_date(row.held_on))
+    return _("Held on {date}", date=format_short_date(row.held_on))
 
 
 def open_archived_pdf(context: UiContext, owner: QWidget, seal: SealRow) -> None:
@@ -134,6 +130,7 @@ class MinuteBookView(MeetingSubview):
             search=lambda row: search_key(str(row.number), row.title, row.reference, row.printed, row.fingerprint),
         )
         self.table = RowTableView(self.model, row_height=46, name=_("Register of minutes"))
+        self.table.column_layout.set_shown("fingerprint", context.member_kind.has_organisations)
         empty_state = EmptyState("lock", _("The minute book is empty"), _("Finished notes and minutes appear here."))
         self._stack = make_stack(self.table, make_centred_panel(empty_state))
         card = wrap_in_card(self._stack)

@@ -130,7 +130,7 @@ class MeetingsPage(Page, ScanHandler):
         self._is_editing_minutes = False
         self._short_minutes_request = 0  # only the page asked for last is shown
         self.list = MeetingList()
-        self.view = MeetingView()
+        self.view = MeetingView(is_club=not context.member_kind.has_organisations)
         self.record_actions = MeetingActions(self, self.view)
         self.editing = MeetingEditorController(self)
         self._empty = EmptyState("meeting", _("Select a meeting"), _("Its details will appear here."), has_help=False)
@@ -440,6 +440,15 @@ class MeetingsPage(Page, ScanHandler):
         else:
             self._open_minutes(detail)
 
+    def take_next_step(self, step: str) -> None:
+        """Do what the main button says: unlike a visit to that step, « Rédiger le PV » begins the minutes."""
+        detail = self.view.detail
+        may_write = detail is not None and not _starts_with_attendance(detail)
+        if step == MeetingStep.MINUTES and may_write and self.app.store.can_write(Permission.SECRETARIAT):
+            self._write_minutes()
+        else:
+            self.go_to_step(step)
+
     def _open_minutes(self, detail: MeetingDetail) -> None:
         self.minutes.open_meeting(detail)
         self.right.setCurrentWidget(self.minutes)
@@ -596,7 +605,7 @@ def connect_page_signals(page: MeetingsPage) -> None:
     for tool in MEETING_TOOLS.enabled(page.context.features):
         if tool.file_extensions:
             FileDropFilter(page, partial(page.record_actions.open_tool, tool), page.is_on_meeting, tool.file_extensions)
-    view.main_requested.connect(page.go_to_step)
+    view.main_requested.connect(page.take_next_step)
     view.step_requested.connect(page.go_to_step)
     view.documents_requested.connect(page.record_actions.open_documents_menu)
     view.more_requested.connect(page.record_actions.open_menu)

@@ -133,7 +133,7 @@ def test_the_board_page_says_what_to_look_at_and_a_co_option_is_ratified_there(
     settle()
     board_text = texts(page.board)
     assert "Membres en fonction : 1. Les statuts en exigent au moins 2." in board_text
-    assert "À pourvoir à l’assemblée du 17/06/2027\u00a0: 2 sièges (2 sièges déjà vacants)" in board_text
+    assert "À pourvoir à l’assemblée du 17/06/2027\u00a0: 2 postes (2 postes déjà vacants)" in board_text
     assert "Le changement de dirigeants du 01/04/2027 est à déclarer avant le 01/07/2027." in board_text
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)

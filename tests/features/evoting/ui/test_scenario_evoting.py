@@ -79,9 +79,9 @@ CONVOCATION = (
 )
 MINUTES = (
     "Le 10 juin 2027 à 18 h 35,",
-    "La séance est présidée par Mme Claire Aubert. M. Simon Prat assure le secrétariat de séance. Scrutateurs : Mme"
-    " Nora Gillet, M. Yves Tanguy.",
-    "9 membres présents, 6 qui ont seulement voté avant la séance et 5 absents.",  # 20 - 9 - 6 = 5
+    "La séance est présidée par Mme Claire Aubert. M. Simon Prat assure le secrétariat de séance."
+    " Les votes sont comptés par Mme Nora Gillet, M. Yves Tanguy.",
+    "9 membres présents, 6 autres ayant voté à l’avance et 5 absents.",  # 20 - 9 - 6 = 5
     "Le quorum est atteint : 15 participants sur 20, pour 10 requis."
     " Il est fixé à la moitié au moins des membres (art. 12).",
     "Vote en ligne du 3 juin au 9 juin : 13 votants, 13 voix. Une réponse n’a pas été comptée.",
@@ -91,7 +91,7 @@ MINUTES = (
     "Résolution adoptée par 6 voix pour, 2 contre et une abstention.",
     "Le salon s’appelle Usinalp.",
     "Résolution adoptée par 5 voix pour, 3 contre et une abstention.",
-    "3 sièges sont à pourvoir. Le scrutin est secret.",
+    "3 postes sont à pourvoir. Le scrutin est secret.",
     "Dépouillement : 15 bulletins, 1 blanc, 0 nul, 14 suffrages exprimés. Majorité relative : le plus grand nombre de"
     " voix l’emporte. 13 bulletins ont été déposés en ligne.",
     "Mme Claire Aubert (Altimec) 13 élue Mme Édith Lenoir (Capteo) 10 élue M. Karim Haddad (Dynaflux) 8 élu M. Basile"
@@ -181,7 +181,7 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     office.fill(amendment.form, text="Le salon reçoit 12 000 €.", amended_by="Renard")
     hands.press("Tab")
     office.click(amendment.submit_button)
-    office.finish(optional="Profession, domicile et nationalité des élus")
+    office.finish(optional="Profession, domicile et nationalité des élus, pour la préfecture")
 
     held = office.meeting
     office.advance_to(9, 0, date(2028, 5, 10))

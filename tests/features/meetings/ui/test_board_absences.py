@@ -49,7 +49,7 @@ def test_a_seat_that_absences_cost_is_listed_with_the_computation_and_the_articl
     board = page.board
     shown = " ".join(widget.text() for widget in board.findChildren(QLabel))
     assert "Réunions manquées sans excuse par Hugo Delmas\u00a0: 1 sur 1 (17/06/2027)" in shown
-    assert "Nombre d’absences qui fait perdre le siège selon les statuts\u00a0: 1 (art. 9)." in shown
+    assert "Nombre d’absences qui fait perdre le poste selon les statuts\u00a0: 1 (art. 9)." in shown
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
     edit = next(

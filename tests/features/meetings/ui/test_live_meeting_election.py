@@ -45,7 +45,7 @@ def test_a_second_round_fills_the_seat_that_is_left(held: Held) -> None:  # noqa
     assert row.needs_next
     explained = plain(view.expressed.text())
     assert "16 suffrages exprimés : 17 bulletins moins 1 blanc et 0 nul. Majorité absolue : 9 voix." in explained
-    assert "Sièges pourvus à ce tour : 1 sur 2 ; un autre tour est nécessaire." in explained
+    assert "Postes pourvus à ce tour : 1 sur 2 ; un autre tour est nécessaire." in explained
     assert_no_cut_text(held.page, allow_elided=True)
     held.page.setFocus()
     held.key(Qt.Key.Key_Return)
@@ -123,7 +123,7 @@ def test_a_tie_asks_for_a_lot(held: Held, size: tuple[int, int]) -> None:  # noq
     assert sum(candidate.elected_in is not None for candidate in held.app.voting.election(election).candidates) == 1
     explained = plain(view.expressed.text())
     assert "Majorité relative : le plus grand nombre de voix l’emporte." in explained
-    assert "Sièges pourvus à ce tour : 1 sur 1." in explained
+    assert "Postes pourvus à ce tour : 1 sur 1." in explained
     assert "À égalité de voix, la personne tirée au sort l’emporte : " in explained
 
 
@@ -189,7 +189,7 @@ def test_the_election_is_proclaimed_once_nobody_stands_for_the_seat_left(held: H
     assert view.end.isHidden()
     assert view.main.text() == "Proclamer les élus"
     assert plain(view.strip.text.text()) == "Élu : Basile Cordier"
-    assert view.strip.detail.text() == "1 siège reste vacant."
+    assert view.strip.detail.text() == "1 poste reste vacant."
     view.act()
     held.settle()
     assert held.app.voting.election(election).is_closed
@@ -200,9 +200,9 @@ def test_a_further_round_is_given_up_after_a_question(held: Held) -> None:  # no
     asked = answer(held)
     held.page.election.end.click()
     held.settle()
-    assert asked == [("Terminer l’élection sans autre tour ?", "1 siège reste vacant.")]
+    assert asked == [("Terminer l’élection sans autre tour ?", "1 poste reste vacant.")]
     assert held.app.voting.election(election).is_closed
-    assert held.page.election.strip.detail.text() == "1 siège reste vacant."
+    assert held.page.election.strip.detail.text() == "1 poste reste vacant."
 
 
 @pytest.mark.parametrize("size", [(911, 500), (1366, 720)])
@@ -212,11 +212,11 @@ def test_a_declined_seat_is_shown_and_offered_again(held: Held, size: tuple[int,
     view = held.page.election
     assert view.main.text() == "Proclamer les élus"
     assert_no_cut_text(held.page, allow_elided=True)
-    leave(held, "Basile Cordier renonce à son siège")
-    assert [line.state.text for line in view.candidates.lines.values()] == ["Renonce à son siège", "", "Élue au tour 1"]
+    leave(held, "Basile Cordier renonce à son poste")
+    assert [line.state.text for line in view.candidates.lines.values()] == ["Renonce à son poste", "", "Élue au tour 1"]
     assert plain(view.strip.text.text()) == "Élue : Clémence Vasseur"
     assert view.main.text() == "Ouvrir le tour 2"
-    assert view.strip.detail.text() == "1 siège à pourvoir"
+    assert view.strip.detail.text() == "1 poste à pourvoir"
     assert_no_cut_text(held.page, allow_elided=True)
     view.act()
     held.settle()
@@ -230,7 +230,7 @@ def test_closing_the_sitting_says_which_seats_stay_vacant(held: Held) -> None:  
     held.settle()
     ((title, text),) = asked
     assert title == "Lever la séance ?"
-    assert "Des sièges resteront vacants, car il n’y aura pas d’autre tour : Élection au bureau." in text
+    assert "Des postes resteront vacants, car il n’y aura pas d’autre tour : Élection au bureau." in text
     assert "pas encore été votés : " in text
     assert "pas encore été votés : Élection" not in text
     row = held.app.voting.election(election)

@@ -70,7 +70,7 @@ def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: Sim
     count_boxes(hands, 0)
     assert card.order == ballot[::-1]
     states = [plain(card.lines[candidate_id].state.text) for candidate_id in card.order]
-    assert states == ["Élue", "Élu", "Classé 3e pour 2 sièges", "Plus de non que de oui"]
+    assert states == ["Élue", "Élu", "Classé 3e pour 2 postes", "Plus de non que de oui"]
     assert [bool(card.lines[candidate_id].rule.property("strong")) for candidate_id in card.order] == [
         False,
         False,
@@ -96,7 +96,7 @@ def test_a_seat_for_which_nobody_is_approved_is_left_vacant(held: Held, hands: S
     count_boxes(hands, 17, 0, 0, 8, 8, 9, 1)
     hands.press("Return", "Return")
     hands.wait()
-    assert read_result_strip(held.page)[::2] == ("1 élu, 1 siège vacant", "Nouveau tour")
+    assert read_result_strip(held.page)[::2] == ("1 élu, 1 poste vacant", "Nouveau tour")
     assert held.page.election.end.text() == "Laisser vacant"
     held.page.election.end.click()
     hands.wait()

@@ -278,7 +278,7 @@ def test_a_proxy_needs_the_name_of_its_holder(page: MeetingsPage, settle: Settle
     settle()
     page.attendance.table.select_id(page.attendance.model.shown_rows()[0].id)
     page.attendance.mark_selected(AttendanceStatus.REPRESENTED)
-    assert any("mandataire" in text for text in notice_texts)
+    assert any("qui reçoit le pouvoir" in text for text in notice_texts)
 
 
 def test_minutes_are_kept_as_typed_and_leaving_loses_nothing(

@@ -7,9 +7,10 @@ from datetime import date, time, timedelta
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QLabel
+from PySide6.QtWidgets import QApplication, QLabel
 
 from secretariat import bootstrap
+from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import SetStatute
@@ -19,9 +20,11 @@ from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.dashboard import load_meeting_todos
 from secretariat.features.meetings.routes import MeetingRoute
+from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.labels_and_status_pills import build_meeting_steps
 from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.ui.shared.calendar_entry import build_meeting_entry
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.club import create_club
@@ -183,3 +186,53 @@ def test_those_who_have_not_renewed_are_named_before_convening(club: MainWindow)
     club.go_to(MeetingRoute(page.view.detail.id))
     settle(club)
     assert page.view.renewal_warning.isHidden()
+
+
+def test_an_assembly_offers_three_documents_and_the_minute_book_among_the_others(club: MainWindow) -> None:
+    show_new_meeting(club, AGO, 30).view.documents_button.click()
+    menu = QApplication.activePopupWidget()
+    menu.close()
+    *usual, others = menu.actions()
+    assert [action.text() for action in usual] == ["Convocations…", "Feuille de présence…", "Procès-verbal en PDF…"]
+    assert others.text() == "Autres documents"
+    assert not {"Décisions", "Registre"} & {tab.text() for tab in club.subtabs.buttons}
+    next(action for action in others.menu().actions() if action.text().startswith("Registre")).trigger()
+    settle(club)
+    assert club.page_key == "minute_book"
+    club.subtabs.buttons[0].click()
+    assert club.page_key == "meetings"
+
+
+def test_an_assembly_folds_its_quorum_unless_the_statutes_require_one(club: MainWindow) -> None:
+    page = show_new_meeting(club, AGO, 30)
+    assert not page.view.quorum.isVisible()
+    assert page.view.detail.reference.lower() not in visible_text(page)
+    club.context.opened.association.set_statute(SetStatute(meeting_kind=AGO, name="quorum", value="1/2"))
+    settle(club)
+    assert page.view.quorum.isVisible()
+    assert not page.view.planning.isVisible()
+    page.view.unfold_button.click()
+    assert page.view.planning.isVisible()
+
+
+def test_the_main_button_begins_the_minutes_which_keep_rare_additions_aside(club: MainWindow) -> None:
+    page = show_new_meeting(club, AGO, -3)
+    page.record_actions.end_meeting(MeetingState.CLOSED)
+    settle(club)
+    page.view.main.click()
+    settle(club)
+    assert page.minutes.text.isVisible()
+    *usual, others = page.minutes.missing.additions.suggestions
+    assert [addition.text for addition in usual] == ["Nouveau point", "Vote", "Élection", "Décision", "Annexe"]
+    others.take()
+    choices = page.minutes.actions_.suggestions.list
+    assert choices.isVisible()
+    assert "Invité" in [addition.text for addition in choices.suggestions]
+
+
+@pytest.mark.parametrize(("days", "reminder"), [(-3, ""), (3, "Ordre du jour à compléter")])
+def test_the_calendar_asks_only_a_coming_meeting_for_its_agenda(app: Application, days: int, reminder: str) -> None:
+    create_club(app)
+    app.meetings.save_meeting(SaveMeeting(kind=BUREAU, held_on=app.today + timedelta(days=days)))
+    entry = build_meeting_entry(app.meetings.meetings()[0], "Europe/Paris")
+    assert (entry.kind, entry.second) == ("Réunion", reminder)

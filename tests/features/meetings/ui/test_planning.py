@@ -178,7 +178,7 @@ def test_what_is_voted_and_not_ready_is_said_and_a_click_on_its_line_leads_there
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=detail.id, title="Élection d’administrateurs"))
     settle()
     rules_text = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
-    assert "Sièges et candidats à saisir" in rules_text
+    assert "Postes et candidats à saisir" in rules_text
     assert "résolution à rédiger" in rules_text or "résolutions à rédiger" in rules_text
     assert "Ordre du jour complet" not in rules_text
     items = page.view.agenda.items

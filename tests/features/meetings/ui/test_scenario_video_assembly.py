@@ -125,7 +125,7 @@ def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands
     hands.press("F9")
     write_below(office.page.minutes, hands, "1. Rapport moral", "Trois cours sont en ligne.")
     office.advance_to(9, 0, date(2027, 3, 23))
-    office.finish(optional="Profession, domicile et nationalité des élus")
+    office.finish(optional="Profession, domicile et nationalité des élus, pour la préfecture")
 
     # A year later the usual agenda begins with these minutes, and its vote approves them.
     first = office.meeting

@@ -112,10 +112,10 @@ FACTS = (
     "Dixième résolution.",
     "Résolution adoptée à l’unanimité (124 voix).",
     # the election and its two rounds
-    "2 sièges sont à pourvoir. Le scrutin est secret.",
+    "2 postes sont à pourvoir. Le scrutin est secret.",
     "Premier tour : 118 bulletins, 3 blancs, 1 nul, 114 suffrages exprimés. Majorité absolue : 58 voix.",
     "M. Basile Delmas-Aubert (Cobalt Data) 90 élu Mme Claire Cordier-Aubert (Cobalt Conseil) 50 non élue",
-    "Sièges pourvus à ce tour : 1 sur 2 ; un autre tour est nécessaire.",
+    "Postes pourvus à ce tour : 1 sur 2 ; un autre tour est nécessaire.",
     "Deuxième tour : 116 bulletins, 2 blancs, 0 nul, 114 suffrages exprimés. Majorité relative : le plus grand nombre"
     " de voix l’emporte.",
     "Mme Claire Cordier-Aubert (Cobalt Conseil) 70 élue Mme Édith Évrard-Aubert (Cobalt Études) 44 non élue",

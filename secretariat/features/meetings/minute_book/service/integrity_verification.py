@@ -102,7 +102,7 @@ def _read_source(source: Path | str, progress: Progress | None) -> tuple[str, li
     fingerprints += [FingerprintEvidence(fingerprint=digest) for digest in text.stamped]
     if not fingerprints:
         raise NoFingerprintError(
-            N_("No fingerprint was found in “{file}”. If it is a scan, enter the characters after “SHA-256”."),
+            N_("No fingerprint was found in “{file}”. If it is a scan, enter the code on its last page."),
             file=source.name,
         )
     return _("“{file}”", file=source.name), fingerprints

@@ -215,7 +215,7 @@ def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts, *, is_generated
 
 
 def _format_subtitle(draft: MinutesDraft) -> str:
-    return f"{capitalise_first(format_long_date(draft.meeting.held_on))} · {draft.meeting.reference}"
+    return capitalise_first(format_long_date(draft.meeting.held_on))
 
 
 def _iter_advance_attendees(facts: MeetingFacts) -> Iterator[Attendee]:
@@ -332,5 +332,5 @@ def build_decisions_listing(draft: MinutesDraft, facts: MeetingFacts) -> Printed
             PdfColumn(title=pgettext("decision", "Due"), width=20.0),
         ),
         rows=tuple(rows),
-        notes=(f"{meeting.title} · {format_date(meeting.held_on)} · {meeting.reference}",),
+        notes=(f"{meeting.title} · {format_date(meeting.held_on)}",),
     )

@@ -53,13 +53,14 @@ from secretariat.features.members.rules import Gender
 class VoteContext:
     """Hold what the minutes say elsewhere, so that the account of a vote does not repeat it.
 
-    ``heading`` is the title of the agenda item. ``way`` and ``rule`` are the sentences stated once for all resolutions.
+    ``heading`` is the title of the agenda item. ``way``, ``rule`` and ``voters`` are stated once for all resolutions.
     """
 
     chair: FormattedName | None = None
     heading: str = ""
     way: str = ""
     rule: str = ""
+    voters: str = ""
     is_only_resolution: bool = False
     is_item_late: bool = False
 
@@ -314,7 +315,7 @@ _BASES: Mapping[MajorityBase, str] = {
 
 
 def find_usual_rules(resolutions: Sequence[ResolutionFact]) -> VoteContext:
-    """Return the way of voting and the majority rule that several of a meeting's resolutions share.
+    """Return the way of voting, the majority rule and the voters that several of a meeting's resolutions share.
 
     No way is usual if that of one vote is unknown, since it would then be stated for that vote too.
     """
@@ -323,7 +324,9 @@ def find_usual_rules(resolutions: Sequence[ResolutionFact]) -> VoteContext:
         return next((text for text, count in Counter(texts).most_common(1) if count > 1 and all(texts)), "")
 
     voted = [fact for fact in resolutions if fact.state in _VOTED]
+    stated_voters = [_format_voters(fact) for fact in voted if not _result_implies_voters(fact)]
     return VoteContext(
+        voters=find_shared(stated_voters) if all(map(_format_voters, voted)) else "",
         way=find_shared([_format_way(fact) for fact in voted]),
         rule=find_shared([_format_rule(fact) for fact in voted]),
         is_only_resolution=len(resolutions) == 1,
@@ -331,7 +334,7 @@ def find_usual_rules(resolutions: Sequence[ResolutionFact]) -> VoteContext:
 
 
 def build_usual_rule_blocks(resolutions: Sequence[ResolutionFact]) -> list[str]:
-    """State once how the resolutions were voted and by which majority; empty if they share neither."""
+    """State once how the resolutions were voted, by which majority and with how many votes, if they share these."""
     usual, voted = find_usual_rules(resolutions), [fact for fact in resolutions if fact.state in _VOTED]
     way, rule = "", usual.rule
     if usual.way and all(_format_way(fact) == usual.way for fact in voted):
@@ -340,7 +343,12 @@ def build_usual_rule_blocks(resolutions: Sequence[ResolutionFact]) -> list[str]:
         way = _("Unless stated otherwise, the resolutions are voted {way}.", way=usual.way)
     if rule and any(_format_rule(fact) != rule for fact in voted):
         rule = _("Unless stated otherwise, {rule}", rule=rule[0].lower() + rule[1:])
-    return [join_sentences(way, rule)] if way or rule else []
+    voters = usual.voters[:1].lower() + usual.voters[1:]
+    if voters and all(_format_voters(fact) == usual.voters for fact in voted):
+        voters = _("For each resolution, {sentence}", sentence=voters)
+    elif voters:
+        voters = _("Unless stated otherwise, {rule}", rule=voters)
+    return [join_sentences(way, rule, voters)] if way or rule or voters else []
 
 
 def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = None) -> list[str]:
@@ -377,7 +385,7 @@ def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = 
     if fact.result_text:
         blocks += [rules if is_voted else "", *escape_markdown_lines(fact.result_text)]
     elif is_voted:
-        rules = join_sentences(rules, *_describe_voters(fact))
+        rules = join_sentences(rules, *_describe_voters(fact, context.voters))
         details = [f"- {_format_college_result(college, fact.empty_boxes)}" for college in fact.colleges]
         blocks += [rules, *details, result] if details else [join_sentences(result, rules)]
     else:
@@ -433,40 +441,49 @@ def format_required_majority(fact: ResolutionFact) -> str:
     return _("at least {fraction} {base}", fraction=format_fraction(fact.fraction), base=base)
 
 
-def _describe_voters(fact: ResolutionFact) -> list[str]:
-    """State how many votes could be cast, unless the result adds up to them and all were cast in the meeting."""
-    is_implied = fact.tally is not None and fact.tally.total == fact.vote_count
-    if not fact.vote_count or fact.is_typed_up or (is_implied and not fact.advance_count):
-        return []
-    people = ngettext("one member present", "{count} members present", fact.present_count) if fact.present_count else ""
+def _describe_voters(fact: ResolutionFact, usual: str) -> list[str]:
+    """State how many votes could be cast, unless the result or the ``usual`` sentence already says so."""
+    sentences = []
+    voters = _format_voters(fact)
+    if voters != usual and (usual or not _result_implies_voters(fact)):
+        sentences.append(voters)
+    if voters and fact.advance_count and fact.unamended_count:
+        sentences.append(
+            ngettext(
+                "One vote was cast before the meeting, on the text presented.",
+                "{count} votes were cast before the meeting, on the text presented.",
+                fact.unamended_count,
+            )
+        )
+    return sentences
+
+
+def _result_implies_voters(fact: ResolutionFact) -> bool:
+    return fact.tally is not None and fact.tally.total == fact.vote_count and not fact.advance_count
+
+
+def _format_voters(fact: ResolutionFact) -> str:
+    """Format the sentence giving the votes that could be cast; empty if they were not counted live."""
+    if not fact.vote_count or fact.is_typed_up or fact.result_text:
+        return ""
     if fact.advance_count:
         votes = ngettext("One vote can be cast", "{count} votes can be cast", fact.vote_count)
-        live_votes = fact.vote_count - fact.advance_count
-        parts = (
-            [ngettext("one held by {people}", "{count} held by {people}", live_votes, people=people)]
-            if live_votes
-            else []
-        )
+        parts = []
+        if live_votes := fact.vote_count - fact.advance_count:
+            parts.append(ngettext("one in the meeting", "{count} in the meeting", live_votes))
         if online := fact.advance_count - fact.postal_count:
             parts.append(ngettext("one cast online", "{count} cast online", online))
         if fact.postal_count:
             parts.append(ngettext("one cast by post", "{count} cast by post", fact.postal_count))
-        early = ngettext(
-            "One vote was cast before the meeting, on the text presented.",
-            "{count} votes were cast before the meeting, on the text presented.",
-            fact.unamended_count,
-        )
-        return [_("{votes}: {parts}.", votes=votes, parts=format_list(parts)), *[early] * bool(fact.unamended_count)]
-    if not people:
-        return [ngettext("One vote can be cast.", "{count} votes can be cast.", fact.vote_count)]
-    return [
-        ngettext(
-            "One vote can be cast, held by {people}.",
-            "{count} votes can be cast, held by {people}.",
-            fact.vote_count,
-            people=people,
-        )
-    ]
+        return _("{votes}: {parts}.", votes=votes, parts=format_list(parts))
+    if fact.present_count in (0, fact.vote_count):
+        return ngettext("One vote can be cast.", "{count} votes can be cast.", fact.vote_count)
+    return ngettext(
+        "One vote can be cast, held by {people}.",
+        "{count} votes can be cast, held by {people}.",
+        fact.vote_count,
+        people=ngettext("one member present", "{count} members present", fact.present_count),
+    )
 
 
 def _describe_non_voters(fact: ResolutionFact) -> list[str]:

@@ -121,7 +121,7 @@ def _suggest_approvals(session: Session, meeting: Meeting) -> list[AgendaSuggest
             subject=AgendaSubject.MINUTES,
             about=f"{AgendaSuggestionKind.APPROVAL.value}:{earlier.id}",
             details=get_standard_resolution_text(AgendaSubject.MINUTES, meeting.kind),
-            why=earlier.reference,
+            why=earlier.title,
             ballot=Ballot.OPEN,
             part=AssemblyPart.ORDINARY,
         )

@@ -232,7 +232,7 @@ class MinutesView(Panel):
         )
         titles = (
             _("Minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
-            " · ".join((page.facts.association, format_long_date(meeting.held_on), meeting.reference)),
+            " · ".join((page.facts.association, format_long_date(meeting.held_on))),
         )
         self.text.show_text(displayed_body, page.entries, titles, is_locked=is_locked)
         autosaver.set_displayed_text(self.text.body())

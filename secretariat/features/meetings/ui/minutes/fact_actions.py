@@ -48,6 +48,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.permissions import needs
 
 _JUST_AFTER = timedelta(milliseconds=1)
+_USUAL_ADDITIONS = ("/ N", "/ V", "/ E", "/ D", "/ A")  # by shortcut; a club finds the others one click further
 _STANDARD_SENTENCES = (
     N_("The floor is given to those present."),
     N_("No question is asked."),
@@ -121,7 +122,15 @@ class MinutesFactActions(QObject):
             if is_offered and not self._text.isReadOnly()
         ]
         self.suggestions.additions = additions
-        return additions
+        usual = [addition for addition in additions if addition.cap in _USUAL_ADDITIONS]
+        if self._context.member_kind.has_organisations or not is_after or not usual:
+            return additions
+        return [*usual, MinutesSuggestion(_("Something else…"), self._choose_rare_addition, icon="more")]
+
+    def _choose_rare_addition(self) -> None:
+        self._text.setFocus()
+        rare = [addition for addition in self.suggestions.additions if addition.cap not in _USUAL_ADDITIONS]
+        self._choose([addition._replace(cap="") for addition in rare])
 
     def _compute_cursor_time(self) -> datetime | None:
         if self.page is None or self.page.live_meeting.opened_at is None:

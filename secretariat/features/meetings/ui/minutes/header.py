@@ -59,7 +59,7 @@ class MinutesHeader(Panel):
     def open_meeting(self, meeting: MeetingDetail) -> None:
         """Show or refresh the header for the minutes of a meeting."""
         is_other, self._detail = self._detail is None or self._detail.id != meeting.id, meeting
-        self.subtitle.setText(f"{format_short_title(meeting)} · {meeting.reference}")
+        self.subtitle.setText(format_short_title(meeting))
         if is_other:
             self._approval = None
             self._live.set_query(lambda app: app.minute_book.approval(meeting.id), self._show)

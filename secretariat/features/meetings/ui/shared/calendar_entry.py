@@ -26,7 +26,7 @@ def _build_pill(row: MeetingRow) -> PillSpec:
     if state is MeetingState.CONVENED and not is_past:
         return PillSpec(text=_("Convened"), tone="ok", sign="done")
     if state is MeetingState.QUORUM_FAILED:
-        return PillSpec(text=_("No quorum"), tone="warn", sign="act")
+        return PillSpec(text=_("Quorum not reached"), tone="warn", sign="act")
     if state is MeetingState.OPEN:
         return event_text.build_status_pill(EventStatus.RUNNING)
     if state is MeetingState.CANCELLED:
