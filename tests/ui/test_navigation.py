@@ -133,13 +133,6 @@ def test_data_requests_are_in_the_settings_which_close_for_a_page(opened: MainWi
     assert not settings.isVisible()
 
 
-def test_a_narrow_header_names_the_current_tab_only(opened: MainWindow) -> None:
-    opened.resize(1000, 600)
-    settle(opened)
-    opened.show_tab(Tab.EVENTS)
-    assert [tab for tab in Tab if opened.header.tab(tab).text()] == [Tab.EVENTS]
-
-
 @pytest.mark.parametrize("is_enabled", [True, False])
 def test_the_statutes_mention_advance_votes_only_with_online_voting(opened: MainWindow, is_enabled: bool) -> None:
     switch(opened, "evoting", is_enabled)

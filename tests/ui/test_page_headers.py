@@ -63,7 +63,7 @@ def test_exporting_an_empty_page_says_so(opened: MainWindow) -> None:
     assert opened.overlay.notice.text.text() == "Il n’y a pas de liste à exporter ici."
 
 
-@pytest.mark.parametrize("width", [1366, 1280])
+@pytest.mark.parametrize("width", [1366, 1280, 911])
 def test_tabs_keep_their_names_in_either_theme(opened: MainWindow, width: int) -> None:
     opened.resize(width, 640)
     opened.show_page("decisions")

@@ -133,8 +133,6 @@ class WindowHeader(QFrame):
         self.association.setAccessibleDescription(f"{name}, {year}")
         self.association.setToolTip(name)
         self._is_demonstration = is_demonstration
-        if is_demonstration:
-            self._demonstration.set_state(_("Demonstration"), "warn")
         self._fit()
 
     def show_actor(self, name: str) -> None:
@@ -162,8 +160,6 @@ class WindowHeader(QFrame):
     def show_tab(self, key: str) -> None:
         """Mark a tab as the current one."""
         self._tabs[key].setChecked(True)
-        if not all(button.text() for button in self._tabs.values()):
-            self._fit()
 
     def tab(self, key: str) -> QPushButton:
         return self._tabs[key]
@@ -193,29 +189,32 @@ class WindowHeader(QFrame):
         """Give up, as needed, the search field, the tabs' icons, the association's name, then the tabs' names."""
         self.search.fit_hint()
         self._demonstration.setVisible(self._is_demonstration)
-        current = [tab for tab in Tab if self._tabs[tab].isChecked()]
-        for has_search, has_icons, has_association, named_tabs in (
-            (True, True, True, list(Tab)),
-            (False, True, True, list(Tab)),
-            (False, False, True, list(Tab)),
-            (False, False, False, list(Tab)),
-            (False, True, True, current),
-            (False, True, True, []),
+        for has_search, has_icons, is_roomy, has_names in (
+            (True, True, True, True),
+            (False, True, True, True),
+            (False, False, True, True),
+            (False, False, False, True),
+            (False, True, True, False),
         ):
             self.search.setVisible(has_search)
             self.search_icon.setVisible(not has_search)
-            self._show_association_name(has_association)
+            self._set_roomy(is_roomy)
             for tab in Tab:
-                self._label_tab(tab, has_name=tab in named_tabs, has_icon=has_icons)
+                self._label_tab(tab, has_name=has_names, has_icon=has_icons)
             self._layout.invalidate()
             if self._layout.minimumSize().width() <= self.width():
                 return
 
-    def _show_association_name(self, is_shown: bool) -> None:
-        self._name.setVisible(is_shown)
-        self._year.setVisible(is_shown)
+    def _set_roomy(self, is_roomy: bool) -> None:
+        """Show the association's name and full-size tabs, or else leave all the width to the tabs' names."""
+        if self._is_demonstration:
+            self._demonstration.set_state(_("Demonstration") if is_roomy else _("Demo"), "warn")
+        for button in self._tabs.values():
+            set_prop(button, tight=not is_roomy)
+        self._name.setVisible(is_roomy)
+        self._year.setVisible(is_roomy)
         widest = max(min(self._name.sizeHint().width(), 170), self._year.sizeHint().width())
-        self.association.setFixedWidth(widest + 34 if is_shown else 28)
+        self.association.setFixedWidth(widest + 34 if is_roomy else 28)
 
     def _label_tab(self, tab: Tab, *, has_name: bool, has_icon: bool) -> None:
         button = self._tabs[tab]

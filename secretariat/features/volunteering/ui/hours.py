@@ -48,7 +48,7 @@ from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.pdf_preview_and_printing import PdfWriteFunction, preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, row, with_accessible_name
+from secretariat.ui.widgets.basic_controls import button, column, label, row, with_accessible_name
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
@@ -298,8 +298,8 @@ class HoursPage(QWidget):
         self._year_hours: AnnualVolunteerHours | None = None
         self.proposal, self.figures = HoursSuggestionStrip(context), label("", "small", wrap=True)
         self.rate = button(_("Hourly rate"), on=self.rate_requested.emit, needs=Permission.COMMON)
-        self.documents_button = icon_button(
-            "printer", _("Print time sheets and certificates"), kind="secondary", on=self._on_documents_clicked
+        self.documents_button = button(
+            _("Print"), tip=_("Print time sheets and certificates"), on=self._on_documents_clicked
         )
         self.year = with_accessible_name(ComboField(), _("Year"))
         self.year.activated.connect(lambda _index: self.year_chosen.emit(self.year.value()))
