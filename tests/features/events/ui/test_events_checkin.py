@@ -261,7 +261,7 @@ def test_a_mistyped_name_is_offered_after_the_guest(screen: Screen, hands: Simul
     assert (heading.isEnabled(), near.text()) == (False, "Hugo Delmas · Abeille IA")
 
 
-@pytest.mark.parametrize("first", ["hugo delmass", "delmas", "abeille"])
+@pytest.mark.parametrize("first", ["hugo delmass", "elmas", "abeille"])
 def test_entree_takes_nobody_who_was_offered_for_the_name_before(
     screen: Screen, hands: SimulatedUser, app: Application, first: str
 ) -> None:

@@ -130,8 +130,10 @@ def test_no_retention_period_is_asked_for_outside_contacts_without_a_feature_tha
 
 
 def test_a_contact_is_removed_from_the_dialog_that_anonymises(opened: MainWindow, hands: SimulatedUser) -> None:
-    people = (person for person in opened.context.opened.privacy.people() if not person.other_obstacles)
-    contact = next(person for person in people if person.obstacle and person.obstacle[0] == STILL_A_CONTACT)
+    privacy = opened.context.opened.privacy
+    people = (person for person in privacy.people() if person.obstacle and not person.other_obstacles)
+    contact = next(person for person in people if person.obstacle[0] == STILL_A_CONTACT)
+    assert len(privacy.plan_erasure([contact.id]).obstacles) == 1
     dialog = ErasureDialog(opened, opened.context, [contact], lambda: None)
     dialog.open()
     settle(opened)
