@@ -27,6 +27,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
+from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import button, column, make_stack, row, with_accessible_name, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
@@ -138,6 +139,7 @@ class ClubPage(QWidget):
         self._group = ClubPageData(groups=(), now=context.opened.clock.now())
         self._live = LiveQuery(self, context, partial(load_club_page_data, body_id=None), self._show)
         self.choice = with_accessible_name(TextList(), _("Club or commission"), width=220)
+        set_prop(self.choice, plain=True, framed=True)
         self.choice.setWordWrap(True)
         self.choice.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.person = with_accessible_name(build_person_picker(), _("Add a participant"))

@@ -28,7 +28,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
-from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import button
 
 GROUP, HOURS = "group", "hours"
 _KINDS = (CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE)
@@ -69,9 +69,15 @@ class VolunteeringPage(MandatesPage):
         super().__init__(context, _("Commissions and volunteering"), _KINDS)
         self.header.add_filters(self.hours.year)
         self.header.add_actions(self.hours.rate, self.hours.documents_button)
-        self.header.add_main_action(self.hours.add)
-        self.new_committee_button.setText(_("New commission or club"))
-        set_prop(self.new_committee_button, kind="primary")
+        self.new_committee_button.hide()
+        self.new_commission_button = button(
+            _("New commission or club"),
+            "primary",
+            icon="plus",
+            on=lambda: self._open_committee(None),
+            needs=Permission.SECRETARIAT,
+        )
+        self.header.add_main_action(self.new_commission_button, self.hours.add)
         self._service = self._app.service(VolunteeringService)
         self._hours_data: _HoursData | None = None
         self._hours_query = LiveQuery(self, context, _load_hours, self._show_hours)
@@ -147,7 +153,7 @@ class VolunteeringPage(MandatesPage):
 
     def _show_header(self) -> None:
         is_hours = self.parts.current() == HOURS
-        self.new_committee_button.setVisible(self.parts.current() == GROUP)
+        self.new_commission_button.setVisible(self.parts.current() == GROUP)
         self.add.setVisible(self.parts.current() == MANDATES)
         for tool in (*self.hours.tools, self.hours.figures):
             tool.setVisible(is_hours)

@@ -10,11 +10,12 @@ from PySide6.QtWidgets import QApplication, QLabel
 
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import HomeRoute
+from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.privacy.routes import DataRequestsRoute, PeopleToEraseRoute, PersonalDataRoute
-from secretariat.features.privacy.rows import STILL_A_CONTACT
 from secretariat.features.privacy.rules import RetentionCategory
 from secretariat.features.privacy.ui.retention_and_erasure import ErasureDialog
 from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.services.privacy_sample import find_person
 from tests.helpers.ui.layout_checks import assert_no_cut_text, assert_within_reach
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
@@ -130,10 +131,11 @@ def test_no_retention_period_is_asked_for_outside_contacts_without_a_feature_tha
 
 
 def test_a_contact_is_removed_from_the_dialog_that_anonymises(opened: MainWindow, hands: SimulatedUser) -> None:
-    privacy = opened.context.opened.privacy
-    people = (person for person in privacy.people() if person.obstacle and not person.other_obstacles)
-    contact = next(person for person in people if person.obstacle[0] == STILL_A_CONTACT)
-    assert len(privacy.plan_erasure([contact.id]).obstacles) == 1
+    app = opened.context.opened
+    firm = next(payer for payer in app.dues.payers() if payer.people)
+    person = NewContact(first_name="Zoé", last_name="Wyx", since=app.today - timedelta(days=30))
+    app.members.add_contact(AddContact(organisation_id=firm.party_id, contact=person))
+    contact = find_person(app, "Zoé Wyx")
     dialog = ErasureDialog(opened, opened.context, [contact], lambda: None)
     dialog.open()
     settle(opened)
