@@ -282,15 +282,15 @@ def test_what_is_typed_in_a_form_outlives_echap(
         hands.type("37")
         typed = written(field)
         assert "37" in typed, f"{form_source}: nothing typed in {field}"
+        hands.wait(400)  # a draft is announced after a pause
+        if form_source not in NEVER_CLOSED:
+            assert_usual_buttons(form)
+            assert list_footer_buttons(form)[0].text() == "Effacer la saisie", form_source
         if is_refused:
             complete(opened, form)
             typed = written(field)  # a day with two figures more had to be corrected
             refused(opened, hands, form)
-        hands.wait(400)  # a draft is announced after a pause
         assert_fits(opened, form)
-        if form_source not in NEVER_CLOSED:
-            assert_usual_buttons(form)
-            assert list_footer_buttons(form)[0].text() == "Effacer la saisie", form_source
         questions.clear()
         hands.press("Esc")
         settle(opened)
