@@ -27,7 +27,7 @@ _ROOT = Path(__file__).parent.parent
 _KINDS = {"organisations", "persons", "club"}
 # The menu bar is hidden and the settings button has no label. The welcome page has no logo to click, only Alt.
 _DIRECTIONS = {
-    "Fichier|Édition|Affichage|Association|Aide": ("logo bleu, en haut à gauche", "touche Alt"),
+    "Fichier|Édition|Liste|Affichage|Association|Aide": ("logo bleu, en haut à gauche", "touche Alt"),
     "Réglages": ("nom de votre association, en haut à gauche",),
 }
 _MARKER = re.compile(r"<!-- /?(\w+) -->")
