@@ -138,7 +138,7 @@ def test_versions_end_with_their_fingerprint_and_are_numbered_and_chained(app: A
     for row, document in zip((first, second), documents, strict=True):
         assert document.number == row.number
         *pages, last = map(flat, texts(app.minute_book.archived_pdf(row.id)))
-        assert f"{document.name} · Pour vérifier ce document : code {document.fingerprint}" in last
+        assert f"{document.name} · Pour le vérifier : code {document.fingerprint}" in last
         assert {document.fingerprint in page for page in pages} == {False}
     assert "Version 2 du 17 juin 2027" in pages[0]
     assert app.minute_book.verify() is None

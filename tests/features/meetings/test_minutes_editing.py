@@ -173,7 +173,7 @@ def test_what_cannot_have_happened_is_refused_in_a_sentence_and_nothing_is_kept(
             moved(app, meeting, "Hugo", at(16, 40), is_new=True)
         ),
         "a duré de 15 h à 17 h": lambda: writing.correct_movement(moved(app, meeting, "Hugo", at(17, 5))),
-        "observateur": lambda: writing.correct_movement(
+        "comme invité": lambda: writing.correct_movement(
             replace(moved(app, meeting, "Hugo", at(16, 0)), party_id=10**6)
         ),
         "déjà enregistré à 15 h 30": lambda: writing.correct_pause(

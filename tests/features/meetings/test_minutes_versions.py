@@ -90,7 +90,7 @@ def test_the_mandates_the_extract_and_the_declaration_follow_a_corrected_name(ol
     for text in (minutes.partition("Élection du bureau")[2].partition("Fait le")[0], extract, officers):
         assert "Étienne" in text
         assert "Bruno" not in text
-    assert "Pour vérifier" not in extract
+    assert "Pour le vérifier" not in extract
     assert (len(book.entries(SIGNED)), book.verify()) == (3, None)
 
 
