@@ -91,7 +91,7 @@ class IdentitySection(FormSection):
         form.add_section(_("Identity"))
         form.add_text("name", _("Name of the association"), span=8, required=True)
         form.add_text("short_name", _("Short name"), span=4)
-        form.add("member_kind", _("Your members are"), self.member_kind, 4, check=self._explain_member_kind)
+        form.add("member_kind", _("Your members are"), self.member_kind, 12, check=self._explain_member_kind)
         form.add("year_kind", _("Type of year"), self.kind, 8)
         form.add("year_start_month", _("The year starts in"), self.month, 4)
         form.add_text("tagline", _("Subtitle on letters"), span=12)
