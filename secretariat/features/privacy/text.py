@@ -23,7 +23,7 @@ def format_retention(person: DataSubjectRow, today: date) -> str:
 
 
 def format_request_state(request: DataRequestRow, today: date) -> str:
-    """Describe a GDPR request as answered, late or due: « À répondre avant le 12/06/2027 »."""
+    """Describe a GDPR request as answered, late or due: « Répondre au plus tard le 12/06/2027 »."""
     if request.answered_on is not None:
         return _("Answered on {date}", date=format_short_date(request.answered_on))
     if request.due_on < today:
