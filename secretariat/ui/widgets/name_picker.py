@@ -319,6 +319,28 @@ class NamePicker(QLineEdit, Generic[T]):
         super().focusOutEvent(event)
 
 
+class PersonNameEdit(NamePicker[str]):
+    """Take anybody's name as text, and suggest known people. Enter keeps a full name: Paul Roy is not Pauline Roy."""
+
+    empty_value = ""
+
+    def __init__(self, hint: str = "") -> None:
+        super().__init__(outsiders=Outsiders.AS_TYPED, hint=hint)
+
+    def set_names(self, names: Iterable[str]) -> None:
+        self.set_choices(NameChoice(name, name) for name in sorted(names))
+
+    def _list_best_matches(self) -> Sequence[NameChoice[str]]:
+        is_full_name = len(self.text().split()) > 1 and not self.text().islower()
+        return self._match().exact if is_full_name else super()._list_best_matches()
+
+    def _suggest(self) -> None:
+        if self.text() in self.choices:  # nothing is left to choose, and an open list would take the next click
+            self._popup.hide()
+        else:
+            super()._suggest()
+
+
 def build_text_picker(names: Iterable[str], hint: str = "") -> NamePicker[str]:
     """Build a picker whose value is a name as text: one of ``names``, or any other."""
     picker = NamePicker(

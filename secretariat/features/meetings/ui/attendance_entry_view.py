@@ -40,7 +40,6 @@ from secretariat.ui.widgets.basic_controls import (
     button,
     fill_layout,
     label,
-    make_placeholder_edit,
     row,
     with_accessible_name,
     wrap_layout,
@@ -48,7 +47,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
-from secretariat.ui.widgets.name_picker import NamePicker
+from secretariat.ui.widgets.name_picker import NamePicker, PersonNameEdit
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
@@ -181,7 +180,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
                 marks.addWidget(self.holder)
         self.clear_button = button(_("Clear the attendance"), "quiet", compact=True, on=self._clear_attendance)
         marks.addWidget(self.clear_button)
-        self.guest = make_placeholder_edit(_("Name of a guest or other person"), width=248)
+        self.guest = PersonNameEdit(_("Name of a guest or other person"))
+        with_accessible_name(self.guest, self.guest.placeholderText(), width=248)
         restrict(Permission.SECRETARIAT, self.holder, self.guest)
         self.quorum_label = label("", wrap=True)
         guest = row(
@@ -232,6 +232,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._spelling.spelled.connect(self._start_search)
         self.table.typed.connect(self._on_letter_typed)
         self.holder.returnPressed.connect(self._record_typed_holder)
+        self.guest.textEdited.connect(self._load_guest_names)
         self.guest.returnPressed.connect(self._add_guest)
 
     def open_meeting(self, detail: MeetingDetail) -> None:
@@ -409,6 +410,17 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def _start_search(self, text: str) -> None:
         self.search.take_focus()
         self.search.insert(text)
+
+    def _load_guest_names(self, text: str) -> None:
+        """Load, at the first letter typed, the known people who are not on the list."""
+        if len(text) == 1:
+            listed = {line.row.name for line in self.model.rows}
+            act(
+                self._context,
+                lambda _p: {person.name for person in self._app.committees.person_choices()} - listed,
+                on_done=self.guest.set_names,
+                owner=self,
+            )
 
     @needs(Permission.SECRETARIAT)
     def _add_guest(self) -> None:

@@ -23,6 +23,7 @@ from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDe
 from secretariat.features.meetings.ui.agenda_item_fields import AgendaItemFields
 from secretariat.features.meetings.ui.labels_and_status_pills import list_meeting_kinds
 from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.form_drafts import FormDrafts
@@ -31,6 +32,7 @@ from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.form_frame import FormFrame
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.name_picker import PersonNameEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 _COMMITTEE_KINDS = {
@@ -242,7 +244,9 @@ class AgendaItemEditor(FormPanel):
 
     def __init__(self, context: UiContext) -> None:
         form = FormWidget()
-        self.item_fields = AgendaItemFields(context, form, QLineEdit())
+        self._context = context
+        self.presenter = PersonNameEdit()
+        self.item_fields = AgendaItemFields(context, form, self.presenter)
         super().__init__(
             form, self.item_fields.build_command, title=_("Agenda item"), verb=_("Save"), drafts=context.drafts
         )
@@ -253,6 +257,13 @@ class AgendaItemEditor(FormPanel):
             self.item_fields.prepare(detail, item),
             title=_("Edit the agenda item") if item else _("New item"),
             draft_name=f"item:{item.id}" if item else f"item:new:{detail.id}",
+        )
+        committees = self._context.opened.committees
+        act(
+            self._context,
+            lambda _progress: {person.name for person in committees.person_choices()},
+            on_done=self.presenter.set_names,
+            owner=self,
         )
 
 

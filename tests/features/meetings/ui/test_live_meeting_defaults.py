@@ -133,3 +133,14 @@ def test_the_next_point_is_called_by_the_number_that_the_agenda_shows(typist: Ty
     settle(typist.main)
     typist.page.choose_point(typist.page.points[2].key)
     assert typist.page._format_next_point() == "4"
+
+
+def test_the_secretary_is_suggested_but_a_full_name_stays_as_typed(typist: Typist) -> None:
+    typist.enter("tram")
+    opening = typist.page.opening
+    opening.secretary.setFocus()
+    typist.type("Karim Khelif")
+    assert opening.secretary.is_list_open
+    typist.press(ENTER)
+    assert opening.secretary.text() == "Karim Khelif"
+    assert opening.tellers.hasFocus()

@@ -36,6 +36,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.name_picker import PersonNameEdit
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 _NAME_SEPARATOR = re.compile(r"(\s*[,;]\s*|\s+(?:et|and)\s+)")
@@ -98,7 +99,8 @@ class OpeningCard(CardPanel):
         self.chair.results.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         # Cards scanned while this field has focus are check-ins.
         set_accepts_scans(self.chair.field, accepts=False)
-        self.secretary, self.tellers = QLineEdit(), QLineEdit()
+        self.secretary = PersonNameEdit()
+        self.tellers = QLineEdit()  # several names, which ``complete_names`` writes out
         grid = QGridLayout()
         set_layout_spacing(grid, spacing=12)
         self.chair_row = FieldRow(_("Chair of the meeting"), self.chair.field)
@@ -142,6 +144,7 @@ class OpeningCard(CardPanel):
         self.chair.picked.connect(self._choose_chair)
         self.chair.not_found.connect(lambda _text: self._go_to_secretary())
         self.chair.field.textEdited.connect(lambda _text: self._forget_chair())
+        self.secretary.textEdited.connect(lambda _text: self.secretary.set_names(self.known_names()))
         self.secretary.returnPressed.connect(self.tellers.setFocus)
         self.tellers.returnPressed.connect(self._focus_main_button)
         for field in (self.secretary, self.tellers):
