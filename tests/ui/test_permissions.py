@@ -53,7 +53,7 @@ HARMLESS = (
     "Extrait certifié",
     "Cartes d’adhérent",
     "Imprimer l’étiquette",
-    "ou saisissez le code imprimé dessus",
+    "ou tapez le code de sa dernière page",
     "Comparer à un document",
     "Depuis quelle adresse envoyer vos e-mails",
 )

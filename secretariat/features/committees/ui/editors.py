@@ -54,7 +54,7 @@ class MandateEditor(FormPanel):
             ComboField([(function, _(function.label)) for function in MandateFunction]),
         )
         form = FormWidget()
-        form.add("body_id", _("Body"), self.body)
+        form.add("body_id", _("Member of"), self.body)
         form.add("person", _("Person"), self.person, required=True)
         form.add("function", pgettext("mandate", "Function"), self.function, 6)
         form.add_text("title", _("Printed title"), span=6, help=_("For example “Co-president”"))

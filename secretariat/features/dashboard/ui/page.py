@@ -123,7 +123,7 @@ class HomePage(Page):
     def _build_header(self) -> PageHeader:
         go = self.context.go_to
         self.payment_button = button(
-            _("Payment received"), icon="euro", on=lambda: go(NewPaymentRoute()), needs=Permission.MONEY
+            _("Record a payment"), icon="euro", on=lambda: go(NewPaymentRoute()), needs=Permission.MONEY
         )
         self.event_button = button(
             _("Event"), icon="calendar", on=lambda: go(NewEventRoute()), needs=NewEventRoute.permission

@@ -94,6 +94,8 @@ def test_opening_balances_are_asked_for_until_given_and_are_one_undo_step(book: 
     book.click(book.page.opening_button)
     book.save()
     assert book.form.invalid_keys() == ("balance_1",)
+    assert book.form.fields["balance_1"].control.hasFocus()
+    book.form.focus("opened_on")
     for text in ("01/09/2026", "1200", "45", "3000"):
         book.hands.type(text)
         book.hands.press("Return")

@@ -87,7 +87,7 @@ def call(she: Treasurer) -> str:
 def deposit_slip(she: Treasurer, total: int, *cheques: tuple[str, str, str]) -> None:
     """Enter a control total and (name, amount, number) cheques, then print; an empty amount keeps the default."""
     she.home()
-    she.click("Paiement reçu")
+    she.click("Saisir un paiement")
     batch = she.window.current_page().batch  # type: ignore[attr-defined]
     she.click(batch.total.control_total_edit)
     she.enter(str(total))

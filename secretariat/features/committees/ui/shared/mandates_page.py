@@ -192,7 +192,7 @@ class MandatesPage(MeetingSubview):
         editor.recorded.connect(partial(editor.execute_command, self.context, call=save))
 
     def _build_mandates_page(self) -> QWidget:
-        self.choice = with_accessible_name(ComboField([(None, _("All bodies"))]), _("Body"), min_width=190)
+        self.choice = with_accessible_name(ComboField([(None, _("All bodies"))]), _("Member of"), min_width=190)
         self.choice.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToContents)
         self.on = with_accessible_name(
             DateEdit(DateTense.EITHER, self.context.today(), today=self.context.today), _("In office on"), width=136
