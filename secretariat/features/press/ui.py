@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import (
     NOTHING,
     format_date,
@@ -237,7 +237,7 @@ class PressContactList(ListPage[PressContactRow]):
         columns.add_text("name", _("Name"), lambda row: row.name, width=140, stretch=1, is_brief=True)
         columns.add_text("area", _("Area covered"), lambda row: row.area, width=140, stretch=1)
         columns.add_text("subjects", _("Topics covered"), lambda row: row.subjects, kind="muted", width=160, stretch=2)
-        columns.add_status("state", _("Press releases"), _build_contact_pill)
+        columns.add_status("state", _("Press releases"), _build_contact_pill, width=208)
         columns.add_text("email", _("E-mail"), lambda row: row.email, width=220, is_hidden=True)
         columns.add_text("phone", _("Phone"), _format_contact_phone, is_hidden=True)
         columns.add_text("rhythm", _("Frequency and deadline"), lambda row: row.rhythm, width=200, is_hidden=True)
@@ -355,9 +355,6 @@ class PressCoverageList(ListPage[CoverageRow]):
         columns.add_text("link", _("Link"), lambda row: row.link, width=240, is_hidden=True)
         columns.add_text("note", _("One-sentence summary"), lambda row: row.note, width=240, is_hidden=True)
         columns.add_text("release", _("Press release"), lambda row: row.release, width=240, is_hidden=True)
-
-    def get_all_label(self) -> str:
-        return pgettext("decisions", "All")
 
     def list_filters(self) -> list[tuple[str, str, Callable[[CoverageRow], bool]]]:
         def is_of_this_year(row: CoverageRow) -> bool:

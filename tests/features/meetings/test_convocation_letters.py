@@ -136,7 +136,7 @@ def test_each_e_mail_brings_the_letter_of_its_reader_the_documents_and_the_date(
     assert [enclosure.label for enclosure in letters.enclosures] == [
         "Convocation et pouvoir",
         "Comptes 2026",
-        "Rendez-vous à ajouter à l’agenda",
+        "Date pour votre agenda",
         "Carte d’adhérent 2027",
     ]
     keys = [enclosure.key for enclosure in letters.enclosures[:-1]]

@@ -170,7 +170,7 @@ class AccountingExportView(Page):
         self._tables: dict[AccountingDocumentKind, AccountingTable] = {}
         self._is_exporting = False
         self.period = PeriodField(self)
-        self.more = icon_button("more", _("More actions"), on=self._show_more_menu)
+        self.more = icon_button("more", _("More actions"), on=self._show_more_menu, kind="secondary")
         self.dates = label("", "small")
         self.header = PageHeader(_("Accountant’s file"))
         self.header.add_filters(self.period)

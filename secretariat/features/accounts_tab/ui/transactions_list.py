@@ -193,7 +193,7 @@ class TransactionsList(BookList[BookLine]):
         columns.add_date("date", _("Date"), lambda line: line.transaction.booked_on, width=112)
         columns.add_name("label", pgettext("book", "Label"), self._format_label, width=240, min_width=120)
         columns.add_text("category", _("Category"), self._format_category, width=170, min_width=90, stretch=1)
-        columns.add_text("account", _("Account"), _format_accounts, width=140, min_width=80, stretch=1)
+        columns.add_text("account", _("Account"), _format_accounts, width=140, min_width=136, stretch=1)
         for key, title in (("income", pgettext("transaction", "Income")), ("expense", pgettext("book", "Expense"))):
             columns.add_number(
                 key,

@@ -110,7 +110,7 @@ class CharterCard(CardPanel):
             status: CardFigure(_(status.label), f"{tone}_fill")
             for status, (tone, _sign) in SIGNATURE_STATUS_STYLES.items()
         }
-        head = row((column(self.title, self.detail, spacing=2), 1), self.approaches, self.publish, self.ask, self.more)
+        head = row((column(self.title, self.detail, spacing=2), 1), self.more, self.approaches, self.publish, self.ask)
         self.add(
             head,
             row((self.bar, 1), self.legend, spacing=16),

@@ -285,10 +285,11 @@ class GrantsView(Page):
             on=self.open_dossier,
             tip=shortcut_hint(_("Prepare the grant file"), "Ctrl+Return"),
         )
-        self.more, self.steps = icon_button("more", _("More actions"), on=self._show_more), ProgressStepper()
+        self.more = icon_button("more", _("More actions"), on=self._show_more, kind="secondary")
+        self.steps = ProgressStepper()
         head = Panel("surface", margins=(24, 8, 16, 8), spacing=8)
         titles = column(row(self.title, self.pill, None, spacing=10), self.about, spacing=0)
-        head.add(row(self.back, (titles, 1), self.files, self.prepare, self.more), self.steps)
+        head.add(row(self.back, (titles, 1), self.more, self.files, self.prepare), self.steps)
         self.back.hide()
         return head
 

@@ -282,7 +282,7 @@ def test_nothing_about_emails_is_shown_when_all_is_on_paper(
 ) -> None:
     monkeypatch.setattr(MailComposerPage, "can_send_test", True)
     composer.show_senders()
-    about_emails = {"Aucun test envoyé", "M’envoyer un test", "Rendez-vous à ajouter à l’agenda"}
+    about_emails = {"Aucun test envoyé", "M’envoyer un test", "Date pour votre agenda"}
 
     def list_shown() -> set[str]:
         widgets = (*composer.findChildren(QLabel), *composer.findChildren(QAbstractButton))

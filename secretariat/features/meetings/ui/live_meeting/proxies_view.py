@@ -115,8 +115,8 @@ def build_proxy_columns() -> tuple[TableColumn, ...]:
                 else capitalise_first(_(PROXY_STATUS_LABELS[row.standing]))
             ),
             kind="pill",
-            width=300,
-            max_width=300,
+            width=320,
+            max_width=320,
             stretch=1,
             tone=lambda row: _TONES.get(row.standing, ("bad", "act"))[0],
             sign=lambda row: _TONES.get(row.standing, ("bad", "act"))[1],
