@@ -198,7 +198,8 @@ class SimulatedUser:
 
     def _restore_focus(self) -> None:
         # The offscreen platform has no window manager to give the focus back when a popup closes.
-        active = QApplication.activeWindow() if QGuiApplication.focusWindow() is not None else None
+        focused = QGuiApplication.focusWindow()
+        active = QApplication.activeWindow() if focused is not None and focused.isVisible() else None
         if active is not None and active.windowType() is not Qt.WindowType.Popup:
             self._last_active_window = active
         elif QApplication.activePopupWidget() is None:
