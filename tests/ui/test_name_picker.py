@@ -70,6 +70,19 @@ def test_enter_takes_the_single_match_and_anybody_else_is_chosen_in_the_list(
     assert form.validate(key) == bool(expected)
 
 
+def test_new_choices_open_no_list_under_a_field_emptied_for_the_next_name(
+    form: FormWidget, hands: SimulatedUser
+) -> None:
+    picker = form.fields["REFUSED"].control
+    assert isinstance(picker, NamePicker)
+    form.focus("REFUSED")
+    hands.type("alice urv")
+    hands.press("Return")
+    picker.clear()
+    picker.set_choices(PEOPLE)
+    assert not picker.is_list_open
+
+
 def test_a_draft_keeps_an_outsider_whose_name_begins_a_members(form: FormWidget, hands: SimulatedUser) -> None:
     form.focus("ADDED")
     hands.type("Alice Lecler")

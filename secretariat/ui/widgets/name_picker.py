@@ -92,7 +92,7 @@ class NamePicker(QLineEdit, Generic[T]):
                 label = f"{label} · {choice.number or ranks[label]}"
             self.choices[label] = choice if choice.label == label else choice._replace(label=label)
         self._matches = None
-        if self.isModified() and self.hasFocus():  # the user typed before the choices were loaded
+        if self.text() and self.isModified() and self.hasFocus():  # the user typed before the choices were loaded
             self._suggest()
 
     def add_choice(self, choice: NameChoice[T]) -> None:
