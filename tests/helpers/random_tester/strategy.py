@@ -26,7 +26,7 @@ _KEYS = (
     "Ctrl+D", "Ctrl+Return", "Ctrl+Tab", "Alt+Left",
 )  # fmt: skip
 _CLICKS = ("click", "click", "double click", "right click", "shift click")
-_SAVES_NOTHING = re.compile(r":(Fermer|Annuler|Aide|Imprimer|Enregistrer sous|Zoom|Exporter|Copier)")
+_SAVES_NOTHING = re.compile(r":(Fermer|Annuler|Aide|Imprimer|Enregistrer (sous|en PDF)|Zoom|Exporter|Copier)")
 _ADDS = re.compile(r":(Ajouter|Nouve|Créer|Enregistrer|Modifier|Saisir|Inscrire|Noter)")
 _FILL_SHARE = 0.8
 _KEY_SHARE = 0.08

@@ -101,17 +101,17 @@ class BookForm(FormWidget):
 
     def add_amount(self, key: str, label: str, amount: Decimal | None, span: int, *, is_main: bool = True) -> None:
         """Add an amount; the main one is required and above zero."""
-        self.add(key, label, MoneyEdit(amount, currency=self.book.currency), span)
+        self.add(key, label, MoneyEdit(amount, currency=self.book.currency), span, required=is_main)
         if is_main:
             self.set_required(key, True, _("Enter the amount."))
             self.set_check(key, lambda value: None if value > 0 else ("error", _("Enter an amount above zero.")))
 
-    def add_person(self, label: str, party_id: int | None, name: str) -> None:
+    def add_person(self, label: str, party_id: int | None, name: str, *, required: bool = False) -> None:
         picker = NamePicker(_list_counterparties(self.setting.choices.payers, self.book.owed), Outsiders.AS_TYPED)
         if party_id is not None and name:
             picker.add_choice(NameChoice(party_id, name))
         picker.set_value(party_id or name)
-        self.add("party_id", label, picker, check=_check_counterparty)
+        self.add("party_id", label, picker, required=required, check=_check_counterparty)
 
     @property
     def party_id(self) -> int | None:
@@ -148,7 +148,7 @@ class BookForm(FormWidget):
         picker.addItem(_("+ New category…"), _NEW_CATEGORY)
         picker.activated.connect(lambda _index: self._on_category_chosen(key, kind))
         self._pickers.append(picker)
-        self.add(key, label, picker, span)
+        self.add(key, label, picker, span, required=key == "category_id")
 
     def _on_category_chosen(self, key: str, kind: CategoryKind) -> None:
         picker = self.get_control(key, CategoryComboBox)
@@ -243,9 +243,13 @@ class TransactionForm(BookForm):
         self._person_source = source = edited or settled
         description = source.description if source and source.description != source.name else ""
         self.add_date(
-            "paid_on", _("Date"), edited.booked_on if edited else self.setting.on, tense=DateTense.PAST, span=6
+            "paid_on",
+            _("Date"),
+            edited.booked_on if edited else self.setting.on,
+            tense=DateTense.PAST,
+            span=6,
+            required=True,
         )
-        self.set_required("paid_on", True)
         amount = edited.amount if edited else settled.balance if settled else None
         self.add_amount("amount", _("Amount"), amount and abs(amount), 6)
         if kind is CategoryKind.INCOME:
@@ -445,8 +449,14 @@ class TransferForm(BookForm):
         target_id = next((account.id for account in usable if account.id != source_id), None)
         if edited is not None:
             source_id, target_id = (edited.account_id, edited.splits[0].account_id)[:: -1 if edited.amount > 0 else 1]
-        self.add_date("paid_on", _("Date"), edited.booked_on if edited else setting.on, tense=DateTense.PAST, span=6)
-        self.set_required("paid_on", True)
+        self.add_date(
+            "paid_on",
+            _("Date"),
+            edited.booked_on if edited else setting.on,
+            tense=DateTense.PAST,
+            span=6,
+            required=True,
+        )
         self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else None, 6)
         self.add_account("source_id", _("From the account"), source_id)
         self.add_account("account_id", _("To the account"), target_id)
@@ -475,14 +485,19 @@ class ReceivableForm(BookForm):
         super().__init__(setting.page.context, f"receivable:{kind}", edited)
         self.prepare(setting)
         self._sign = 1 if kind is CategoryKind.INCOME else -1
-        self.add_date("called_on", _("Date"), edited.called_on if edited else setting.on, tense=DateTense.PAST, span=6)
-        self.set_required("called_on", True)
+        self.add_date(
+            "called_on",
+            _("Date"),
+            edited.called_on if edited else setting.on,
+            tense=DateTense.PAST,
+            span=6,
+            required=True,
+        )
         self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else None, 6)
         label = _("Owed by") if kind is CategoryKind.INCOME else _("Owed to")
-        self.add_person(label, *((edited.party_id, edited.name) if edited else (None, "")))
+        self.add_person(label, *((edited.party_id, edited.name) if edited else (None, "")), required=True)
         self.set_required("party_id", True, _("Enter a name."))
-        self.add_text("description", pgettext("book", "Label"), edited.description if edited else "")
-        self.set_required("description", True)
+        self.add_text("description", pgettext("book", "Label"), edited.description if edited else "", required=True)
         self.add_category("category_id", _("Category"), kind, edited.category_id if edited else None)
         self.set_required("category_id", True, _("Choose a category."))
         self.add_receipt(edited.receipt_name if edited else "")

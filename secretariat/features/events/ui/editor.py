@@ -152,6 +152,7 @@ class EventForm(FormWidget):
             _("Repeat until"),
             DateEdit(DateTense.COMING, today=self._today),
             6,
+            required=True,
             check=self._check_series,
         )
         self.add_widget(self.series)
@@ -177,8 +178,11 @@ class EventForm(FormWidget):
         """Name the frequencies after the start date, and show the end and size of the series if there is one."""
         first, dates = self.value("starts_on"), []
         names = [(frequency, repetition.format_frequency(frequency, first or self._today())) for frequency in Frequency]
-        self.frequency.set_options([(None, pgettext("repeat", "Never")), *names])
+        # A saved event may belong to a series already, so "never" would be untrue.
+        no_repetition = pgettext("repeat", "Never") if self.saved_start_date is None else _("Add no dates")
+        self.frequency.set_options([(None, no_repetition), *names])
         frequency = self.frequency.value()
+        self.set_required("repeat_until", frequency is not None, _("Choose the date on which the repetition ends."))
         self.fields["repeat_until"].setVisible(frequency is not None)
         if frequency is None:
             self._set_field_value("repeat_until", None)

@@ -239,6 +239,7 @@ def test_repeating_an_event_again_counts_only_the_new_dates(
     page = at_event(window, hands, first)
     page.edit_record()
     form = page.editor.form
+    assert form.frequency.currentText() == "Ne pas ajouter de dates"
     form.focus("frequency")
     hands.press("Down", "Tab")
     hands.type("14/10/2027")
