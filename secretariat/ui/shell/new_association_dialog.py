@@ -24,6 +24,7 @@ from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.shell.unsafe_database_location_banner import format_new_file_warning, get_default_database_folder
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import button, column, label, row, with_accessible_name, wrap_layout
+from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldMessage
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
@@ -116,8 +117,8 @@ class NewAssociationDialog(ModalDialog):
         self.options = self._build_options()
         self.body.addWidget(ScrollColumn(self._build_fields()), 1)
         import_text = _("Import my list…") if member_list is None else _("Import my list")
+        self.import_button = self.add_form_buttons(import_text, icon="upload", on=self.import_list)
         self.start_button = self.add_button(_("Start without a list"), on=self.start_empty)
-        self.import_button = self.add_button(import_text, "primary", icon="upload", on=self.import_list)
         self._connect_signals()
         self._set_tab_order()
         self._follow_member_kind()
@@ -168,8 +169,10 @@ class NewAssociationDialog(ModalDialog):
     def _set_tab_order(self) -> None:
         rate_fields = (field for line in self.rates.lines for field in (line.name, line.amount, line.payer))
         above = (self.name.edit, *self.member_kind.buttons.values(), self.month)
-        below = (self.rates.add_button, self.actor.edit, self.import_button, self.start_button, self.more)
-        set_tab_order(self, (*above, *rate_fields, *below, self.is_caledonian))
+        below = (self.rates.add_button, self.actor.edit, self.import_button, self.start_button)
+        set_tab_order(
+            self, (*above, *rate_fields, *below, self.form_footer.close_button, self.more, self.is_caledonian)
+        )
 
     def import_list(self) -> None:
         """Check the answers, ask for the member list unless it is known, and accept. Cancelling keeps the page."""
@@ -219,7 +222,7 @@ class NewAssociationDialog(ModalDialog):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Press the focused button on Enter, or else move to the next field."""
-        if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+        if is_submit_key(event) or event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             super().keyPressEvent(event)
         elif event.isAutoRepeat():
             return

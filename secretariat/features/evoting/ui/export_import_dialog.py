@@ -43,7 +43,6 @@ from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
-    KeyCap,
     ThemedIcon,
     button,
     clear_layout,
@@ -102,14 +101,11 @@ class EvotingDialog(ModalDialog):
         for part, share in ((divider_line(), 0), (self._pages, 1), (self.progress, 0)):
             self.body.addWidget(part, share)
         self.flip = button("", icon="vote", on=lambda: self._show_cards(not self._shows_cards))
-        self._sign, self.footnote_label, self._key = (
-            ThemedIcon("info"),
-            label("", "small", wrap=True),
-            KeyCap("Ctrl+Enter"),
-        )
+        self._sign = ThemedIcon("info")
+        self.footnote_label = label("", "small", wrap=True)
         self.footer.takeAt(0)
-        self.footer.addLayout(row(self.flip, self._sign, (self.footnote_label, 1), self._key), 1)
-        self.main = self.add_button("", "primary", icon="check", on=self._on_main_clicked)
+        self.footer.addLayout(row(self.flip, self._sign, (self.footnote_label, 1)), 1)
+        self.main = self.add_form_buttons("", on=self._on_main_clicked)
         self.tabs.chosen.connect(lambda _key: self._refresh())
         self.import_view.changed.connect(self._refresh)
         self.import_view.file_requested.connect(self.choose_file)
@@ -205,7 +201,6 @@ class EvotingDialog(ModalDialog):
         self.main.setText(_("Save the file") if prepares else evoting_text.format_import_button_label(preview))
         set_icon(self.main, "download" if prepares else "check")
         self.main.setEnabled(import_context is not None if prepares else can_import and preview is not None)
-        self._key.setVisible(not prepares and self.main.isEnabled())
         self._show_footnote(*self._build_footnote(prepares, is_narrow=is_narrow))
 
     def _show_footnote(self, sign: str, text: str, tone: str = "") -> None:

@@ -459,7 +459,7 @@ class MailAccountDialog(ModalDialog):
         self.footer.insertWidget(0, self.server_button)
         self.footer.insertWidget(1, self.methods_button)
         self.not_received_button = self.add_button(_("Nothing received"), on=self._on_not_received)
-        self.cancel = self.add_button(_("Close"), on=self.reject)
+        self.add_button(_("Close"), on=self.reject)
         self.test = self.add_button(_("Test"), "primary", icon="refresh", on=self.run_account_test)
         self.use_button = self.add_button(
             _("Received, use this address"), "primary", icon="check", on=self._save_account
@@ -861,7 +861,6 @@ class MailAccountDialog(ModalDialog):
     def _show_buttons(self, *, is_tested: bool = False) -> None:
         sends_directly = self.mode.current() == "here"
         for widget, is_shown in (
-            (self.cancel, not is_tested),
             (self.not_received_button, is_tested),
             (self.use_button, is_tested),
             (self.test, sends_directly and not is_tested),

@@ -32,7 +32,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.widgets.basic_controls import KeyCap, button, column, divider_line, fill_layout, label, row
+from secretariat.ui.widgets.basic_controls import button, column, divider_line, fill_layout, label, row
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
@@ -145,8 +145,7 @@ class MemberImportWizard(ModalDialog):
         self.back = self.add_button(_("Back"), icon="left")
         self.cancel_button = self.add_button(_("Close"))
         self.next: QPushButton = self.add_button(_("Continue"), "primary", icon="right", is_default=True)
-        self._cap = KeyCap("Ctrl+Return")
-        self.footer.addWidget(self._cap)
+        self.next.setToolTip(_("Shortcut: Ctrl+Enter"))
         self._connect()
         self._show_step(FILE)
 
@@ -456,10 +455,8 @@ class MemberImportWizard(ModalDialog):
         if step == FILE:
             self.next.setText(_("Choose a file…"))
             self.next.setVisible(False)
-            self._cap.setVisible(False)
             return
         self.next.setVisible(True)
-        self._cap.setVisible(True)
         if step == COLUMNS:
             self.next.setText(_("Check the lines"))
             self.next.setEnabled(is_idle and not self.columns_step.mapping().is_empty)

@@ -68,9 +68,9 @@ class ReportSentenceField(QWidget):
         self.propose_button = button(
             _("Restore the suggested text"), "link", icon="refresh", compact=True, on=self.proposal_requested.emit
         )
-        cancel = button(_("Close"), compact=True, on=self.cancelled.emit)
-        save = button(_("Save"), compact=True, on=self.save_requested.emit)
-        self.setLayout(column(self.text, self.foot, row(self.propose_button, None, cancel, save), spacing=6))
+        cancel = button(_("Discard the draft"), compact=True, on=self.cancelled.emit)
+        save = button(_("Save"), "primary", compact=True, on=self.save_requested.emit)
+        self.setLayout(column(self.text, self.foot, row(self.propose_button, None), row(None, cancel, save), spacing=6))
         self.show_error("")
         for widget in (self.text, self.propose_button, cancel, save):
             widget.installEventFilter(self)

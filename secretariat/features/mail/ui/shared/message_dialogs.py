@@ -65,7 +65,6 @@ class SentMessageDialog(ModalDialog):
         self.parts = Panel("surface", margins=(0, 4, 12, 4), spacing=2)
         self.parts.setFixedWidth(_NAV_WIDTH)
         self.body.addLayout(row(self.parts, divider_line(vertical=True), (self._stack, 1)), 1)
-        self.add_button(_("Close"), on=self.accept)
         self.save = self.add_button(_("Save as…"), icon="download", on=self._save)
         self.print = self.add_button(_("Print…"), icon="printer", on=self._print)
         self.resend_button = self.add_button(_("Send it again"), icon="send", on=partial(self._send_copy, message.id))
@@ -76,6 +75,7 @@ class SentMessageDialog(ModalDialog):
             _("Do not post it"), icon="x", on=partial(self._withdraw_letter, message)
         )
         self.withdraw_button.setVisible(message.state is MessageState.PRINTED)
+        self.add_button(_("Close"), on=self.accept)
         self.tracking = with_accessible_name(QLineEdit(maxLength=40), _("Tracking number"))
         if message.channel is Channel.REGISTERED and message.state is not MessageState.WITHDRAWN:
             self._add_tracking_field(message)
