@@ -166,7 +166,7 @@ def build_instalments_form(due: DueRow, currency_code: str, today: date, drafts:
     form = FormWidget()
     count = CountEdit(N_("Enter a number from 2 to 99."), minimum=2, max_digits=2)
     count.set_value(max(len(due.instalments), 3))
-    form.add("count", _("Instalments"), count, 5, required=True)
+    form.add("count", _("Instalments"), count, 7, required=True)
     form.add(
         "due_on", _("First instalment on"), DateEdit(DateTense.COMING, today, today=lambda: today), 7, required=True
     )
