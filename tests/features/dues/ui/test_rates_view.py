@@ -41,7 +41,7 @@ def view(qtbot: QtBot, context: UiContext) -> RatesView:
     qtbot.addWidget(view)
     view.resize(1366, 640)
     view.show()
-    qtbot.waitUntil(lambda: bool(view.title.text()))
+    qtbot.waitUntil(lambda: view.season_choice.count() > 0)
     return view
 
 
