@@ -67,6 +67,7 @@ from secretariat.ui.widgets.basic_controls import row as layout_row
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
+from secretariat.ui.widgets.name_picker import build_text_picker
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
@@ -122,7 +123,7 @@ def open_grant_form(
     form.add(
         "funder",
         _("Funder"),
-        build_name_completion_field(overview.funders, _("Funder")),
+        build_text_picker(overview.funders),
         value=row.funder if row else "",
         required=True,
         check=build_new_name_check(overview.funders, _("A new funder")),

@@ -252,7 +252,7 @@ class GrantsView(Page):
         empty = make_centred_panel(EmptyState("folder", _("No grants yet"), hint, [self.first_grant_button]), "window")
         self._stack = make_stack(wrap_layout(row(self.list, (self._right, 1), spacing=0)), empty)
         self.create_button = button(
-            _("New application"), icon="plus", on=self.new_record, tip="Ctrl+N", needs=Permission.MONEY
+            _("New application"), "primary", icon="plus", on=self.new_record, tip="Ctrl+N", needs=Permission.MONEY
         )
         self.header = PageHeader(_("Grants"), export=self.export_rows)
         self.header.add_main_action(self.create_button)

@@ -61,7 +61,7 @@ class ProjectsPage(MasterDetailPage):
         self._loaded: ProjectsPageData | None = None
         self._pending_id: int | None = None
         self.search = SearchField(_("Project, leader…"))
-        self.add = button(_("New project"), icon="plus", on=self.new_record, tip="Ctrl+N")
+        self.add = button(_("New project"), "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
         header = PageHeader(_("Projects"), export=self.export_rows)
         header.add_main_action(self.add)
         self.model = RowTableModel(
