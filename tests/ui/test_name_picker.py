@@ -25,7 +25,9 @@ PEOPLE = (
     NameChoice(3, "Jean Martinez", number="0007"),
     NameChoice(4, "Jean Martinez", number="0008"),
 )
-NAME_KEYS = re.compile(r"person(_\d+)?|(party|carrier|parent|housemate)_id|guardian|responsible|assignee|who|made_by")
+NAME_KEYS = re.compile(
+    r"person(_\d+)?|(party|carrier|parent|housemate)_id|guardian|responsible|assignee|who|made_by|funder"
+)
 
 
 @pytest.fixture
@@ -78,9 +80,18 @@ def test_new_choices_open_no_list_under_a_field_emptied_for_the_next_name(
     form.focus("REFUSED")
     hands.type("alice urv")
     hands.press("Return")
+    form.focus("REFUSED")
     picker.clear()
     picker.set_choices(PEOPLE)
     assert not picker.is_list_open
+
+
+def test_enter_goes_to_the_next_field_once_somebody_is_chosen(form: FormWidget, hands: SimulatedUser) -> None:
+    form.focus("REFUSED")
+    for text in ("alice urv", "alice lec"):
+        hands.type(text)
+        hands.press("Return")
+    assert (form.value("REFUSED"), form.value("ADDED")) == (1, 2)
 
 
 def test_a_draft_keeps_an_outsider_whose_name_begins_a_members(form: FormWidget, hands: SimulatedUser) -> None:

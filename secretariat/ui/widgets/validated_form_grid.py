@@ -31,6 +31,7 @@ from secretariat.ui.widgets.basic_controls import column, divider_line, label, s
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField, FieldRow
+from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.tag_and_town_fields import CommuneCompleter
 
 FieldValidator = Callable[[Any], tuple[str, str] | None]
@@ -255,6 +256,8 @@ class FormWidget(QWidget):
             self._keys[watched] = key
             watched.installEventFilter(self)
         self._connect_change_signals(control)
+        if isinstance(control, NamePicker):
+            control.returnPressed.connect(self._leave_name_field)
         if key.endswith("city"):
             self._link_town_to_postcode(key)
         return field
@@ -525,13 +528,25 @@ class FormWidget(QWidget):
                 return False
         if isinstance(watched, QComboBox) and watched.view().isVisible():
             return False
-        keys = [name for name, field in self.fields.items() if field.control.isEnabled() and field.isVisible()]
-        index = keys.index(key) if key in keys else len(keys) - 1
-        if index == len(keys) - 1:
+        if not self._focus_field_after(key):
             self.submitted.emit()
-        else:
-            self.focus(keys[index + 1])
         return True
+
+    def _focus_field_after(self, key: str) -> bool:
+        """Focus the next usable field, and return whether there is one."""
+        keys = [name for name, field in self.fields.items() if field.control.isEnabled() and field.isVisible()]
+        if key not in keys[:-1]:
+            return False
+        self.focus(keys[keys.index(key) + 1])
+        return True
+
+    def _leave_name_field(self) -> None:
+        """Go on after Enter chose somebody. The last field does not submit: the user has yet to see who was chosen."""
+        picker = self.sender()
+        key = self._keys.get(picker)
+        has_focus = picker is self.window().focusWidget()  # the choice may have moved it already
+        if key is not None and has_focus and self.validate(key):
+            self._focus_field_after(key)
 
     def _compute_state(self, key: str) -> tuple[str, str]:
         control = self.fields[key].control
