@@ -82,6 +82,7 @@ class HoursSuggestionStrip(ResultStrip):
         super().__init__("info")
         self._context, self._year = context, 0
         self._occasions: Sequence[VolunteerOccasion] = ()
+        self._is_allowed = True
         self.choose_button = button(_("Choose meetings"), "link", compact=True, on=self.show_occasions_menu)
         self.record_all_button = button(
             _("Record these hours"),
@@ -116,6 +117,12 @@ class HoursSuggestionStrip(ResultStrip):
         self.set_result("info", message if occasions else "", details)
         self.choose_button.setText(_("Choose meetings") if minutes else _("Choose the duration"))
         self.record_all_button.setVisible(minutes > 0)
+        self.set_allowed(self._is_allowed)
+
+    def set_allowed(self, is_allowed: bool) -> None:
+        """Keep the strip hidden, or let it show when it has meetings to offer."""
+        self._is_allowed = is_allowed
+        self.setVisible(is_allowed and bool(self._occasions))
 
     @needs(Permission.COMMON)
     def show_occasions_menu(self) -> PlainMenu:
@@ -342,8 +349,9 @@ class HoursPage(QWidget):
             build_hours_documents_menu(self._context, self, self._year_hours.period, entry).popup(position)
 
     def set_editor_open(self, is_open: bool) -> None:
-        """Hide the totals while an editor is open beside the entries."""
+        """Hide the totals and the suggested hours while an editor is open beside the entries."""
         self._sums_card.setVisible(not is_open)
+        self.proposal.set_allowed(not is_open)
 
     def set_wide(self, is_wide: bool) -> None:
         """Show the purpose and days columns only in a wide window."""

@@ -44,6 +44,9 @@ def test_one_click_notes_the_hours_that_presences_give_and_the_annex_tells_them(
     )
     if not waiting:
         pytest.skip("in the first days of a year nothing was held yet")
+    hands.click(hours.add)
+    assert not hours.proposal.isVisible(), "its button could be taken for the form’s"
+    hands.press("Esc")
     assert hours.proposal.isVisible()
     hands.click(hours.proposal.record_all_button)
     settle(opened)
