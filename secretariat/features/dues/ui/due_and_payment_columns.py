@@ -51,7 +51,10 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
         return "text3" if row.cancelled_on else "text"
 
     def format_method(row: PaymentRow) -> str:
-        return " · ".join(filter(None, (method.text(row), row.cheque_number or row.reference)))
+        # The next column already names the due.
+        is_due_reference = any(part.reference == row.reference for part in row.parts)
+        payer_reference = "" if is_due_reference else row.reference
+        return " · ".join(filter(None, (method.text(row), row.cheque_number or payer_reference)))
 
     def format_parts(row: PaymentRow) -> str:
         return ", ".join(describe_payment_parts(row, context.currency, with_references=True))

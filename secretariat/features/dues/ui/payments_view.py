@@ -130,7 +130,7 @@ class PaymentInspector(SidePanel):
             details.append(_("To deposit from {day}", day=format_short_date(payment.kept_until)))
         if payment.deposit_slip:
             details.append(_("Deposited with slip {number}", number=payment.deposit_slip))
-        if parts := describe_payment_parts(payment, currency_code, with_references=True):
+        if parts := describe_payment_parts(payment, currency_code):
             details.append(_("Allocated to {references}", references=", ".join(parts)))
         if payment.credit:
             details.append(_("Credit: {amount}.", amount=format_money(payment.credit, currency_code)))

@@ -60,7 +60,7 @@ def build_season_filters(*, has_calls: bool) -> list[tuple[str, str, Filter]]:
             ("partly", _("Paid in part"), lambda member: member.owed > 0 and member.has_paid),
             (
                 "paid",
-                pgettext("season", "Paid"),
+                pgettext("dues", "Paid"),
                 lambda member: member.is_enrolled and member.owed <= 0 and not member.is_covered_by_cheques,
             ),
             ("promised", pgettext("dues", "Promised"), lambda member: member.owed > 0 and bool(member.due.promised_on)),

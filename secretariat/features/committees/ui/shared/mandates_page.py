@@ -197,10 +197,7 @@ class MandatesPage(MeetingSubview):
         self.on = with_accessible_name(
             DateEdit(DateTense.EITHER, self.context.today(), today=self.context.today), _("In office on"), width=136
         )
-        self.search = SearchField(
-            _("Person, organisation…") if self.context.member_kind.has_organisations else _("Type a name…"),
-            widths=(120, 216),
-        )
+        self.search = SearchField(_("Type a name…"), widths=(120, 216))
         self.edit_committee_button = button(_("Committee settings"), "link", on=self._edit_selected_committee)
         self.model = RowTableModel(
             build_mandate_columns(lambda: self._loaded.on if self._loaded is not None else self.context.today()),

@@ -192,6 +192,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         entry_card = CardPanel(margins=(16, 12, 16, 12), spacing=8)
         fields = row(spacing=12)
         for text, control in ((_("Given by"), self.giver), (_("Proxy holder"), self.holder)):
+            control.field.setAccessibleName(text)
             fields.addLayout(column(label(text, "field"), control, None, spacing=4), 1)
         fill_layout(
             fields,
