@@ -99,7 +99,7 @@ class LiveMeetingHeader(QFrame):
         detail = live.detail
         venue = ", ".join(part for part in (detail.meeting.room, detail.meeting.city) if part)
         if detail.meeting.video_link:
-            venue = _("{place} and video link", place=venue) if venue else _("By video link")
+            venue = _("{place} and video", place=venue) if venue else _("By video link")
         self.venue.setText(" · ".join(part for part in (self._association, venue) if part))
         self.notice_warning.setText(format_notice_warning(detail.meeting))
         if detail.closed_at is not None:
