@@ -149,7 +149,8 @@ class PressReleaseList(ListPage[ReleaseRow]):
     def open_release_dialog(self, row: ReleaseRow | None, defaults: ReleaseDefaults) -> None:
         if self.findChild(FormDialog):  # the user clicked twice while the figures were computed
             return
-        form, embargo = FormWidget(self.context, "release", row), row.embargo_at if row else None
+        form = FormWidget(self.context, "release", row)
+        embargo = row.embargo_at if row else None
         hint = _("For example “120 first aiders trained in a year”.")
         title = form.add_text("title", _("Title"), row.title if row else "", required=True, help=hint)
         hint = _("The essentials in a few lines: who, what, where, when and why.")
@@ -379,7 +380,8 @@ class PressCoverageList(ListPage[CoverageRow]):
         return [(_("Read the article"), open_link, bool(row.link)), *super().list_actions(row)]
 
     def edit(self, row: CoverageRow | None, release_id: int | None = None) -> None:
-        form, contacts = FormWidget(self.context, "coverage", row), self._press.contacts.rows
+        form = FormWidget(self.context, "coverage", row)
+        contacts = self._press.contacts.rows
         media = [contact.medium for contact in contacts] + [article.medium for article in self.rows]
         authors, dispatches = [contact.name for contact in contacts], [article.dispatch for article in self.rows]
         releases = [(None, NOTHING), *((release.id, release.title) for release in self._press.releases.rows)]

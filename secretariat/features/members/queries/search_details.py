@@ -65,7 +65,8 @@ def load_extra_search_data(session: Session, on: date) -> tuple[dict[int, str], 
 
     The text covers data that no column shows: contacts, notes, former names and numbers, and custom fields.
     """
-    contact, person = Contact.__table__.c, Party.__table__.c
+    contact = Contact.__table__.c
+    person = Party.__table__.c
     contacts_query = (
         select(
             contact.organisation_id,
