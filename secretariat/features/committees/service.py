@@ -217,7 +217,8 @@ class CommitteesService(BaseService):
     def save_committee(self, command: SaveCommittee) -> int:
         """Add or update a committee and return its id. Raises ``CommitteeNameTakenError``."""
         name = collapse_spaces(command.name)
-        with self._store.write(N_("Committee “{name}” saved"), name=name) as unit:
+        label = N_("Committee “{name}” created") if command.body_id is None else N_("Committee “{name}” saved")
+        with self._store.write(label, name=name) as unit:
             existing = queries.find_committee_by_name(unit.session, name)
             if existing is not None and existing.id != command.body_id:
                 raise CommitteeNameTakenError(

@@ -49,6 +49,7 @@ from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.open_external import open_external_url
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.name_picker import build_text_picker
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 
@@ -273,9 +274,10 @@ class PressContactList(ListPage[PressContactRow]):
     def edit(self, row: PressContactRow | None) -> None:
         form = FormWidget(self.context, "press-contact", row)
         media, areas = [contact.medium for contact in self.rows], [contact.area for contact in self.rows]
-        medium = form.add_text(
-            "medium", _("Outlet or partner"), row.medium if row else "", required=True, suggestions=media
+        form.add(
+            "medium", _("Outlet or partner"), build_text_picker(media), value=row.medium if row else "", required=True
         )
+        medium = partial(form.value, "medium")
         name = form.add_text("name", _("Name"), row.name if row else "", span=6)
         kind = form.add_enum("kind", _("Kind"), row.kind if row else ContactKind.JOURNALIST, span=6)
         email = form.add_text("email", _("E-mail"), row.email if row else "")
@@ -386,9 +388,10 @@ class PressCoverageList(ListPage[CoverageRow]):
         authors, dispatches = [contact.name for contact in contacts], [article.dispatch for article in self.rows]
         releases = [(None, NOTHING), *((release.id, release.title) for release in self._press.releases.rows)]
         title = form.add_text("title", _("Title"), row.title if row else "", required=True)
-        medium = form.add_text(
-            "medium", _("Media outlet"), row.medium if row else "", required=True, suggestions=media, span=6
+        form.add(
+            "medium", _("Media outlet"), build_text_picker(media), 6, value=row.medium if row else "", required=True
         )
+        medium = partial(form.value, "medium")
         day = row.published_on if row else self.context.today()
         published_on = form.add_date(
             "published_on", _("Published on"), day, required=True, tense=DateTense.PAST, span=6

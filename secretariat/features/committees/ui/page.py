@@ -33,11 +33,12 @@ from secretariat.features.committees.rules import (
     MandateOrigin,
     compute_renewal_lots,
 )
-from secretariat.features.committees.ui.shared.mandates_page import MANDATES, MandatesPage
+from secretariat.features.committees.ui.shared.mandates_page import MANDATES, MandatesPage, build_mandate_columns
 from secretariat.features.committees.ui.shared.officers_dialog import ask_officers
 from secretariat.ui import badge_and_gauge_painting
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.list_export import ExportableList
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.permissions import needs
@@ -104,15 +105,8 @@ class CommitteeOverviewPage(QWidget):
         pending = [declaration for declaration in data.declarations if declaration.declared_on is None]
         if pending:
             self._cards.add(self._build_pending_declaration(pending[-1], pending[0]))
-        bureaus = [detail for detail in data.details if detail.body.kind is CommitteeKind.BUREAU]
-        officer_ids = {seat.person_id for detail in bureaus for seat in detail.seats}
-        for detail in bureaus:
-            self._cards.add(self._build_committee_card(detail, set()))
-        for detail in data.details:
-            if detail not in bureaus:
-                self._cards.add(
-                    self._build_committee_card(detail, officer_ids if detail.body.includes_officers else set())
-                )
+        for detail, seats in _list_shown_seats(data.details):
+            self._cards.add(self._build_committee_card(detail, seats))
         done = next((declaration for declaration in data.declarations if declaration.declared_on is not None), None)
         if not pending:
             self._cards.add(self._build_last_declaration(done, data.today))
@@ -164,7 +158,7 @@ class CommitteeOverviewPage(QWidget):
         print_list = button(_("List of officers"), "link", on=lambda: self.list_requested.emit(changed_on))
         return wrap_layout(row((label(text, "muted", wrap=True), 1), print_list))
 
-    def _build_committee_card(self, detail: CommitteeDetail, shown_ids: set[int]) -> CardPanel:
+    def _build_committee_card(self, detail: CommitteeDetail, seats: Sequence[MandateRow]) -> CardPanel:
         body = detail.body
         card = CardPanel(margins=(16, 10, 16, 12), spacing=6)
         count = len(detail.seats)
@@ -185,7 +179,6 @@ class CommitteeOverviewPage(QWidget):
         card.add(
             row(label(body.name, "sub"), Pill(seats_text, "warn" if is_short else "neutral", small=True), None, edit)
         )
-        seats = [seat for seat in detail.seats if seat.person_id not in shown_ids]
         if len(seats) < count:
             card.add(label(_("The officers sit on the board"), "muted"))
         if seats:
@@ -245,6 +238,18 @@ class CommitteeOverviewPage(QWidget):
         for column_index, stretch in enumerate((3, 5, 4)):
             grid.setColumnStretch(column_index, stretch)
         return holder
+
+
+def _list_shown_seats(details: Sequence[CommitteeDetail]) -> list[tuple[CommitteeDetail, list[MandateRow]]]:
+    """Pair each committee with its seats, the bureau first. A board that includes the officers does not repeat them."""
+    bureaus = [detail for detail in details if detail.body.kind is CommitteeKind.BUREAU]
+    officer_ids = {seat.person_id for detail in bureaus for seat in detail.seats}
+    shown_seats = [(detail, list(detail.seats)) for detail in bureaus]
+    for detail in details:
+        if detail not in bureaus:
+            repeated_ids = officer_ids if detail.body.includes_officers else set()
+            shown_seats.append((detail, [seat for seat in detail.seats if seat.person_id not in repeated_ids]))
+    return shown_seats
 
 
 def _bind_mandate_id(emit: Callable[[int], None], mandate_id: int) -> Callable[[], None]:
@@ -324,6 +329,7 @@ class CommitteesPage(MandatesPage):
     def __init__(self, context: UiContext) -> None:
         super().__init__(context, _("Officers and board"), _KINDS)
         self.board = CommitteeOverviewPage()
+        self._seats: list[MandateRow] = []
         self._set_parts({BOARD: (_("Today"), self.board), MANDATES: (_("Mandates"), self._mandates_part)})
         self._overview_query = LiveQuery(self, context, _load_overview, self._show_overview)
         self.board.ratify_requested.connect(self._ratify)
@@ -346,9 +352,17 @@ class CommitteesPage(MandatesPage):
         else:
             super().new_mandate()
 
+    def get_exportable_list(self) -> ExportableList:
+        if self.parts.current() == MANDATES:
+            return super().get_exportable_list()
+        return ExportableList(
+            title=_("Officers and board"), columns=build_mandate_columns(self.context.today), rows=self._seats
+        )
+
     def _show_overview(self, overview: CommitteeOverviewData) -> None:
         self.board.show_overview(overview)
-        people_count = len({mandate.person_id for detail in overview.details for mandate in detail.seats})
+        self._seats = [seat for _detail, seats in _list_shown_seats(overview.details) for seat in seats]
+        people_count = len({mandate.person_id for mandate in self._seats})
         self.header.set_subtitle(ngettext("{count} person in office", "{count} persons in office", people_count))
 
     @needs(Permission.SECRETARIAT)

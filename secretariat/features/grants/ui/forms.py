@@ -77,10 +77,10 @@ from secretariat.ui.widgets.validated_form_grid import FieldValidator, FormWidge
 _YEAR_ERROR, PERCENT_ERROR = N_("Enter a four-digit year."), N_("Type a whole percentage, from 1 to 100.")
 
 
-def build_name_completion_field(existing_names: Sequence[str], name: str, *, takes_match: bool = False) -> QLineEdit:
-    """Build a text field that autocompletes existing names. With ``takes_match``, Tab accepts a sole match."""
+def build_name_completion_field(existing_names: Sequence[str], name: str) -> QLineEdit:
+    """Build a text field that autocompletes existing names. Tab accepts a sole match."""
     field = QLineEdit()
-    field.setCompleter(make_completer(existing_names, field, name, is_closed=takes_match))
+    field.setCompleter(make_completer(existing_names, field, name, is_closed=True))
     return field
 
 
@@ -132,7 +132,7 @@ def open_grant_form(
     form.add(
         "action",
         _("Funded action"),
-        build_name_completion_field(overview.actions, _("Funded action")),
+        build_text_picker(overview.actions),
         value=row.action if row else "",
         required=True,
         check=build_new_name_check(overview.actions, _("A new action")),
@@ -430,7 +430,7 @@ def open_expense_shares_form(
         form.add(
             f"action{index}",
             _("Other action"),
-            build_name_completion_field(others, _("Other action"), takes_match=True),
+            build_name_completion_field(others, _("Other action")),
             4,
             check=build_new_name_check(actions, _("A new action")),
         )

@@ -149,6 +149,8 @@ def open_contact_dialog(
     else:
         _watch_namesakes(page, dialog, organisation_id, then)
     dialog.begin({key: getattr(contact, key) for key in form.fields} if contact is not None else {})
+    if contact is None and not form.value("first_name"):
+        form.focus("first_name")
     return dialog
 
 

@@ -294,7 +294,9 @@ class MembersService(
                 self._check_admission_decided(unit, command.decided_by)
             changed = bulk_change.apply_bulk_change(unit, command, self._today(unit))
             if len(command.party_ids) == 1:
-                unit.label(N_("Member {name} changed"), name=unit.get(Party, command.party_ids[0]).name)
+                is_departure = command.state is State.RESIGNED
+                label = N_("Departure of {name} recorded") if is_departure else N_("Member {name} changed")
+                unit.label(label, name=unit.get(Party, command.party_ids[0]).name)
             else:
                 unit.label(N_("{count} members changed"), count=changed)
             return changed

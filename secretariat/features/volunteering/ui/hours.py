@@ -291,7 +291,7 @@ def _sum_columns() -> tuple[TableColumn, ...]:
 class HoursPage(QWidget):
     """Show the entries on the left and the totals per member on the right.
 
-    ``tools``, ``total`` and ``figures`` are displayed in the parent page's header.
+    ``tools``, ``total`` and ``figures`` are displayed by the parent page.
     """
 
     year_chosen = Signal(int)

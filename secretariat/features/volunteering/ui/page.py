@@ -28,7 +28,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.basic_controls import button, row
 
 GROUP, HOURS = "group", "hours"
 _KINDS = (CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE)
@@ -67,8 +67,8 @@ class VolunteeringPage(MandatesPage):
     def __init__(self, context: UiContext) -> None:
         self.hours = HoursPage(context)
         super().__init__(context, _("Commissions and volunteering"), _KINDS)
-        self.header.add_filters(self.hours.year)
-        self.header.add_actions(self.hours.rate, self.hours.documents_button)
+        # A small window's header has no room for these beside the view switch.
+        self.body.addLayout(row(self.hours.year, (self.hours.figures, 1), self.hours.rate, self.hours.documents_button))
         self.new_committee_button.hide()
         self.new_commission_button = button(
             _("New commission or club"),
@@ -87,7 +87,7 @@ class VolunteeringPage(MandatesPage):
             MANDATES: (_("Mandates"), self._mandates_part),
             HOURS: (_("Hours"), self.hours),
         }
-        self._set_parts(parts, beside=self.hours.figures)
+        self._set_parts(parts)
         self.hours_editor, self.rate_editor = HoursEditor(context.drafts), RateEditor(context)
         self._add_editor(self.hours_editor, self._service.save_hours)
         self._add_editor(self.rate_editor, self._service.set_hour_rate)

@@ -162,7 +162,7 @@ def test_the_journal_is_narrowed_and_a_note_changed_and_removed_by_keys(
     hands.press("Ctrl+F")
     hands.type("videop")
     counts = [pane.chips.chip(key).text() for key in ("all", "exchanges", "money")]
-    assert counts == ["Tout 1", "Échanges 1", "Paiements 0"]
+    assert counts == ["Tous 1", "Échanges 1", "Paiements 0"]
     hands.press("Down", "F2")
     hands.type("s")
     hands.press("Ctrl+Return")

@@ -8,7 +8,7 @@ from datetime import date
 from functools import partial
 from typing import Any
 
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import QPoint
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QComboBox, QStackedWidget, QWidget
 
@@ -177,14 +177,14 @@ class MandatesPage(MeetingSubview):
         self.table.remove_requested.connect(self._end_mandates)
         self.table.menu_requested.connect(self._show_context_menu)
 
-    def _set_parts(self, parts: Mapping[str, tuple[str, QWidget]], beside: QWidget | None = None) -> None:
-        """Lay the page out. ``parts`` gives each label and widget by key; ``beside`` goes next to their labels."""
+    def _set_parts(self, parts: Mapping[str, tuple[str, QWidget]]) -> None:
+        """Lay the page out. ``parts`` gives each label and widget by key."""
         self.parts = SegmentedControl([(key, text) for key, (text, _part) in parts.items()], name=_("Committee view"))
         for _text, part in parts.values():
             self._parts.addWidget(part)
         self.parts.chosen.connect(lambda key: self._parts.setCurrentWidget(parts[key][1]))
-        above = row((self.parts, Qt.AlignmentFlag.AlignLeft), None if beside is None else (beside, 1), spacing=16)
-        fill_layout(self.body, above, (row((self._parts, 1), self._side_card, spacing=16), 1))
+        self.header.add_filters(self.parts)
+        fill_layout(self.body, (row((self._parts, 1), self._side_card, spacing=16), 1))
 
     def _add_editor(self, editor: FormPanel, save: Callable[[Any], object]) -> None:
         self._side.addWidget(editor)
