@@ -53,8 +53,8 @@ class PrintPreview(ModalDialog):
         self.body.addWidget(self.preview, 1)
         self.progress = JobProgressBar()
         self.footer.insertWidget(0, self.progress, 1)
+        self.save_button = self.add_button(_("Save as PDF…"), icon="download", on=self.save_as)
         self.close_button = self.add_button(_("Close"), on=self.reject)
-        self.save_button = self.add_button(_("Save as…"), icon="download", on=self.save_as)
         self.print_button = self.add_button(
             _("Print…"), "primary", icon="printer", on=self.print_pages, is_default=True
         )

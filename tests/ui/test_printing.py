@@ -97,7 +97,7 @@ def test_the_preview_counts_its_pages_and_names_its_buttons(preview: PrintPrevie
     assert preview.subtitle.text() == "3 pages"
     assert preview.preview.position_label.text() == "page 1 sur 3"
     assert preview.print_button.isDefault()
-    assert (preview.print_button.text(), preview.save_button.text()) == ("Imprimer…", "Enregistrer sous…")
+    assert (preview.print_button.text(), preview.save_button.text()) == ("Imprimer…", "Enregistrer en PDF…")
     assert_no_cut_text(preview)
     assert_accessible(preview)
     preview.reject()
