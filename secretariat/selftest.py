@@ -172,7 +172,7 @@ def _check_resources(_state: dict[str, Any]) -> str:
     from secretariat.db.migrate import list_revisions
 
     set_language("fr")
-    assert _("Undo") == "Annuler", "the French catalogue is missing"
+    assert _("Close") == "Fermer", "the French catalogue is missing"
     assert resource_path("fonts").is_dir(), "the fonts are missing"
     assert "Niort" in find_communes("79000"), "the communes are missing"
     assert load_all_pages(), "the guide is missing"

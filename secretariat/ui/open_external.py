@@ -59,7 +59,7 @@ def open_file(context: UiContext, path: Path) -> None:
 
 
 def write_temporary_copy(name: str, content: bytes) -> Path:
-    """Write a stored document to a private folder, for ``open_file``. The next start deletes it."""
+    """Write a stored document to a private folder, for ``open_file``. It is deleted at closing."""
     copy = register_temp_path(ensure_private_temp_folder("records") / safe_file_name(name))
     write_untrusted_file(copy, content)
     return copy

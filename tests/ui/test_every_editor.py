@@ -73,6 +73,7 @@ import secretariat.features.related_members.ui
 import secretariat.features.tasks.ui.shared.note_composer
 import secretariat.features.tasks.ui.shared.task_and_note_dialogs
 import secretariat.features.volunteering.ui.hours
+import secretariat.features.volunteering.ui.page
 import secretariat.ui
 import secretariat.ui.shell.about_dialog
 from secretariat.application import Application
@@ -87,7 +88,7 @@ from secretariat.features.bank.commands import MatchLine
 from secretariat.features.charters.commands import RecordLobbyingApproach, RecordSignatures
 from secretariat.features.charters.models import CharterSignature
 from secretariat.features.closing.commands import SetAccountNumbers, UnlockAccounts
-from secretariat.features.committees.commands import EndMandate, NameOfficers, RecordDeclaration
+from secretariat.features.committees.commands import EndMandate, NameOfficers, RecordDeclaration, SaveMandate
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.dues.commands import (
     AdjustDuesToHeadcounts,
@@ -1029,6 +1030,7 @@ BLIND = {
     (secretariat.features.meetings.ui.live_meeting.current_item_pane, SaveResolution),
     (secretariat.features.member_directory.ui.filter_controller_and_dialog, SaveList),
     (secretariat.features.privacy.ui.data_requests, SaveDataRequest),
+    (secretariat.features.volunteering.ui.page, SaveMandate),
     # A step, judged by what stands then.
     AdmitMembers,
     CallDues,

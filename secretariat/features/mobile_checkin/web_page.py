@@ -122,7 +122,7 @@ def _build_script_messages() -> dict[str, Any]:
         "checkIn": pgettext("door", "Check in"),
         "here": _("here"),
         "toSend": pgettext("door", "to be sent"),
-        "undo": pgettext("action", "Undo"),
+        "undo": _("Undo"),
         "takeBack": _("Cancel the check-in"),
         "add": _("Add and check in"),
         "understood": _("Understood"),

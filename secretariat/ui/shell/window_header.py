@@ -8,7 +8,7 @@ from PySide6.QtCore import QEvent, QObject, QSize, Qt, Signal
 from PySide6.QtGui import QIcon, QPainter, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QButtonGroup, QFrame, QHBoxLayout, QPushButton, QWidget
 
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _
 from secretariat.core.member_kind import MemberKind
 from secretariat.hookspecs.window import Tab
 from secretariat.ui import theme
@@ -109,7 +109,7 @@ class WindowHeader(QFrame):
         self.search_icon = icon_button("search", _("Search everywhere"), on=self._request_search, key="Ctrl+K")
         self.search_icon.hide()
         fill_layout(layout, self.search_icon, 8)
-        self.undo = icon_button("undo", pgettext("action", "Undo"), on=self.undo_pressed.emit, key="Ctrl+Z")
+        self.undo = icon_button("undo", _("Undo"), on=self.undo_pressed.emit, key="Ctrl+Z")
         self.notices = icon_button("bell", _("History and notifications"), on=self.notices_pressed.emit)
         self.settings = icon_button("settings", _("Settings"), on=self.settings_pressed.emit, key="Ctrl+,")
         self.help = icon_button("help", _("Help"), on=self.help_pressed.emit, key="F1")

@@ -10,7 +10,7 @@ from PySide6.QtCore import QEvent, QSize, Qt, QTimer, Signal
 from PySide6.QtGui import QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QPushButton, QSizePolicy, QStackedWidget, QWidget
 
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _
 from secretariat.ui import badge_and_gauge_painting
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.icons import set_icon
@@ -160,7 +160,7 @@ class NoticeBar(QFrame):
         self._stays = kind == "warning"
         self._sign.set_picture("check" if kind == "done" else "alert", "on_inverse")
         self._set_text(text)
-        self.action.setText(action or pgettext("action", "Undo"))
+        self.action.setText(action or _("Undo"))
         self.action.setVisible(bool(action) or undo)
         self._cap.setVisible(undo and not action)
         self.show()

@@ -10,7 +10,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QGridLayout, QWidget
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Permission
 from secretariat.hookspecs.dashboard import (
     KeyFigure,
@@ -256,7 +256,7 @@ class RecentChangesCard(Panel):
                 if same_day
                 else locale_formatting.format_short_day_month(local.date(), today)
             )
-            undo = button(pgettext("action", "Undo"), "link", compact=True, needs=Permission.COMMON)
+            undo = button(_("Undo"), "link", compact=True, needs=Permission.COMMON)
             undo.setAccessibleName(_("Undo: {label}", label=change.label))
             undo.clicked.connect(lambda _checked=False, entry=change.id: self.undo_requested.emit(entry))
             set_shown(undo, change.is_undoable and not change.is_undone and change.kind == "do")

@@ -9,7 +9,7 @@ from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QApplication, QFrame, QLineEdit, QMenu, QWidget
 
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.features.events.rows import ParticipantSuggestion, RegistrationRow
 from secretariat.features.events.rules import RegistrationState
@@ -65,7 +65,7 @@ class CheckInResultBanner(QFrame):
         self._icon = ThemedIcon("checkcircle", "ok", 18)
         self.text = label("", "strong", wrap=True)
         self.detail = label("", "small", wrap=True)
-        self.undo = button(pgettext("action", "Undo"), "link", on=self.undo_requested.emit, compact=True)
+        self.undo = button(_("Undo"), "link", on=self.undo_requested.emit, compact=True)
         self.next = button("", "link", on=self._on_next_clicked, compact=True)
         self._next: Callable[[], object] | None = None
         self.setLayout(

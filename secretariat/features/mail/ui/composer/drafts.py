@@ -11,7 +11,7 @@ from textwrap import shorten
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.draft_storage import Draft
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.routes import Route
 from secretariat.features.association.default_letter_texts import load_default_template
 from secretariat.features.mail.correspondence import Correspondence
@@ -148,9 +148,7 @@ class LetterDraftsMenu:
         for key in discarded:
             drafts.discard(key)
         self.refresh()
-        self._context.notify(
-            _("Letter discarded"), action=pgettext("action", "Undo"), on_action=partial(self._undo_discard, discarded)
-        )
+        self._context.notify(_("Letter discarded"), action=_("Undo"), on_action=partial(self._undo_discard, discarded))
 
     def _undo_discard(self, discarded: dict[str, Draft]) -> None:
         for name, draft in discarded.items():

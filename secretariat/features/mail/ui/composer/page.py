@@ -16,7 +16,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.routes import MemberRoute, PreviousPageRoute, Route
 from secretariat.core.text_normalization import collapse_spaces
@@ -989,9 +989,7 @@ class ComposerEditMode(QObject):
         if self._before_edit is not None:
             undo = partial(self.editor.replace_texts, *self.editor.texts())
             self.editor.replace_texts(*self._get_default_texts())
-            self._context.notify(
-                _("The original text was restored."), action=pgettext("action", "Undo"), on_action=undo
-            )
+            self._context.notify(_("The original text was restored."), action=_("Undo"), on_action=undo)
 
     def _load_latest_template(self) -> None:
         self._base_template = self._latest_template

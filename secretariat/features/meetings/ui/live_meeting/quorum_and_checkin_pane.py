@@ -6,7 +6,7 @@ from PySide6.QtCore import QTimer, Signal
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 from shiboken6 import isValid
 
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode
@@ -181,9 +181,7 @@ class MeetingCheckInPanel(Panel):
         self.leaver_label = label("", "strong", wrap=True)
         self.correction = RollCorrectionPanel()
         self.status_strip = ResultStrip()
-        self.undo = button(
-            pgettext("action", "Undo"), "link", compact=True, on=lambda: self.undo_requested.emit(self._undo_entry_id)
-        )
+        self.undo = button(_("Undo"), "link", compact=True, on=lambda: self.undo_requested.emit(self._undo_entry_id))
         self.status_strip.add_action(self.undo)
         self.newcomers = button(
             _("Add a new member"),

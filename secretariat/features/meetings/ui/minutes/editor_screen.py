@@ -9,7 +9,7 @@ from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtGui import QHideEvent, QKeyEvent, QKeySequence, QResizeEvent, QShortcut, QShowEvent
 from PySide6.QtWidgets import QBoxLayout, QMainWindow, QWidget
 
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_long_date, format_time
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
@@ -295,9 +295,7 @@ class MinutesView(Panel):
                 autosaver.replace(replace_fact_paragraph(self.text.body(), key, paragraph))
 
         store(format_fact_reference(key))
-        self._context.notify(
-            _("The proposed text is restored."), action=pgettext("action", "Undo"), on_action=partial(store, typed)
-        )
+        self._context.notify(_("The proposed text is restored."), action=_("Undo"), on_action=partial(store, typed))
 
     def keep_wording(self, key: str) -> None:
         """Confirm the user's wording of a fact that changed since."""
