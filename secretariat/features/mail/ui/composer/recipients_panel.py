@@ -91,7 +91,7 @@ def build_recipient_columns(recipients: RecipientSelection, detail_title: str) -
         title=lambda: _("Channel"),
         text=lambda row: _format_channels_short(recipients.get_channels(row)),
         kind="icon_text",
-        width=98,
+        width=132,
         sign=lambda row: next((CHANNEL_ICONS[channel] for channel in recipients.get_channels(row)), ""),
     )
     return (checkbox_column(recipients.is_selected), name, *((detail,) if detail_title else ()), channel_column)
