@@ -272,7 +272,7 @@ class MonthView(QWidget):
         painter.setFont(theme.current().font("caption", 600))
         metrics = painter.fontMetrics()
         full_width, space = space, space - self._compute_hour_width(entry, day, space)
-        if metrics.horizontalAdvance(title) <= space:
+        if metrics.horizontalAdvance(title) < space:
             return (title,)
         short_title = self._short_titles.get(entry.title, entry.title)
         words = title.split(" ")
@@ -295,7 +295,11 @@ class MonthView(QWidget):
         """Return the width of the start time, or 0 if it would leave too little for the title."""
         hour = entry.hour if day == entry.starts_at.date() else ""
         width = QFontMetrics(theme.current().font("caption", 500)).horizontalAdvance(hour) if hour else space
-        return width + 6 if width < space // 2 else 0
+        first_word = entry.title.partition(" ")[0]
+        word_width = QFontMetrics(theme.current().font("caption", 600)).horizontalAdvance(first_word)
+        if width >= space // 2 or word_width + width + 6 >= space:
+            return 0
+        return width + 6
 
     def _paint_entry(
         self, painter: QPainter, entry: EventCalendarEntry, day: date, box: QRect, lines: tuple[str, ...]
