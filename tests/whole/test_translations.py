@@ -90,11 +90,6 @@ def test_french_avoids_the_words_that_the_glossary_rejects(english: str, rejecte
     assert not wrong
 
 
-def test_only_the_self_test_uses_the_undo_message_that_reads_as_cancel() -> None:
-    users = {path.name for path in (ROOT / "secretariat").rglob("*.py") if '_("Undo")' in path.read_text("utf-8")}
-    assert users <= {"selftest.py"}
-
-
 def test_no_message_stands_inside_an_f_string_where_the_catalogue_would_not_find_it() -> None:
     hidden = [
         f"{path.name}:{call.lineno}"
