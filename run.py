@@ -22,14 +22,16 @@ from collections.abc import Iterator
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent
-PROJECT, TRIED = ROOT / "pyproject.toml", ROOT / "constraints.txt"
+PROJECT = ROOT / "pyproject.toml"
+TRIED = ROOT / "constraints.txt"
 OLDEST = tuple(int(part) for part in re.findall(r'\nrequires-python = ">=(\d+)\.(\d+)"', PROJECT.read_text("utf-8"))[0])
 if sys.version_info < OLDEST:
     wanted, installed = (".".join(map(str, version[:2])) for version in (OLDEST, sys.version_info))
     sys.exit(f"Secrétariat demande Python {wanted} ou plus récent ; celui-ci est Python {installed}.")
 
 FOLDER = ROOT / ".run"
-VENV, READY = FOLDER / "venv", FOLDER / "ready"
+VENV = FOLDER / "venv"
+READY = FOLDER / "ready"
 PYTHON = VENV / ("Scripts/python.exe" if os.name == "nt" else "bin/python")
 # Debian packages that the Qt wheels need.
 QT_LIBRARIES = (

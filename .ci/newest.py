@@ -80,7 +80,8 @@ def culprits(libraries: Sequence[str], passes: Callable[[Sequence[str]], bool]) 
     while (left := [library for library in libraries if library not in broken]) and not passes(left):
         if not broken and not passes(()):
             break
-        good, bad = 0, len(left)
+        good = 0
+        bad = len(left)
         while bad - good > 1:
             middle = (good + bad) // 2
             good, bad = (middle, bad) if passes(left[:middle]) else (good, middle)

@@ -73,7 +73,9 @@ def _add_luhn_digit(digits: str) -> str:
 
 
 def _make_iban(random: Random) -> str:
-    bank, branch, account = random.randint(10_000, 19_999), random.randrange(10**5), random.randrange(10**11)
+    bank = random.randint(10_000, 19_999)
+    branch = random.randrange(10**5)
+    account = random.randrange(10**11)
     rib_key = 97 - (89 * bank + 15 * branch + 3 * account) % 97
     bban = f"{bank}{branch:05d}{account:011d}{rib_key:02d}"
     return f"FR{iban.calc_check_digits('FR00' + bban)}{bban}"

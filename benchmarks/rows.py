@@ -97,7 +97,8 @@ def measure_cards(runner: Runner) -> Iterator[Figure]:
 
 
 def _compare_printing(runner: Runner, document: str, members: int) -> tuple[float, float]:
-    file, content = make_demo(runner, members), runner.new_path(f"{document}.json")
+    file = make_demo(runner, members)
+    content = runner.new_path(f"{document}.json")
     command = runner.call(f"scenarios.documents:export_{document}", file, content)
     return runner.compare(
         # Printing convocations records them, so each round gets a new copy.
@@ -125,7 +126,8 @@ def measure_import(runner: Runner) -> Iterator[Figure]:
 
 def measure_growth(runner: Runner) -> Iterator[Figure]:
     def time_per_member(members: int) -> dict[str, float]:
-        source, file = make_members_csv(runner, members), make_demo(runner, members)
+        source = make_members_csv(runner, members)
+        file = make_demo(runner, members)
         times = runner.call("scenarios.services:time_bulk_jobs", file, source)
         return {job: seconds / members for job, seconds in times.items()}
 

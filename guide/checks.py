@@ -88,7 +88,8 @@ def check_passages() -> Iterator[str]:
 
 def check_links() -> Iterator[str]:
     """Check that links lead to a page which is shown whenever the link is."""
-    pages, listed = load_all_pages(), {name for _part, _title, name in list_index_entries()}
+    pages = load_all_pages()
+    listed = {name for _part, _title, name in list_index_entries()}
     for page in pages.values():
         for _text, target in LINK.findall(page.text):
             if not target.startswith("https://") and target not in {f"{name}.md" for name in listed}:

@@ -45,7 +45,8 @@ def _join_alternatives(pair: re.Match[str]) -> str:
 
 def _label_passage(passage: re.Match[str]) -> str:
     """Say whom a passage is for, unless it is only part of a sentence or says so itself."""
-    kind, text = passage[1], passage[2]
+    kind = passage[1]
+    text = passage[2]
     if "\n\n" in text.strip():  # a rule in the margin shows where a long passage ends
         lines = [f"*{_LABELS[kind]}\u00a0:*", "", *filter_passages(text, _ALL_NAMES).strip().splitlines()]
         return "\n" + "".join(f"> {line}\n" for line in lines) + "\n"

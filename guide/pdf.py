@@ -15,7 +15,9 @@ from secretariat import __version__
 from secretariat.core.resources import resource_path
 
 _POINTS_PER_PIXEL = 0.55
-_MAX_PICTURE_WIDTH, _MAX_PICTURE_HEIGHT = 470, 290  # points
+# points
+_MAX_PICTURE_WIDTH = 470
+_MAX_PICTURE_HEIGHT = 290
 _WRAPPERS = {"strong": "strong", "em": "emph", "blockquote": "note", "th": "strong"}
 _LISTS = {"bullet_list": "list", "ordered_list": "enum"}
 

@@ -87,7 +87,9 @@ class Scene:
     """
 
     def __init__(self, window: MainWindow, folder: Path) -> None:
-        self.window, self.context, self.folder = window, window.context, folder
+        self.window = window
+        self.context = window.context
+        self.folder = folder
 
     @property
     def app(self) -> Application:
@@ -195,7 +197,8 @@ class Scene:
     def crop(self, *widgets: QWidget, height: int | None = None, margin: int = 0) -> QPixmap:
         """Grab the part of a window that holds these widgets, or only its first ``height`` pixels."""
         self.prepare_grab()
-        window, area = widgets[0].window(), QRect()
+        window = widgets[0].window()
+        area = QRect()
         for widget in widgets:
             area = area.united(QRect(widget.mapTo(window, QPoint()), widget.size()))
         area.setHeight(min(height or area.height(), area.height()))

@@ -89,7 +89,8 @@ def _index_whole_pages(file: Path, pages: list[GuidePage]) -> None:
     entries = {entry["location"]: entry for entry in index["docs"]}
     index["docs"] = []
     for page in pages:
-        entry, names = entries[f"{page.name}.html"], f"{page.title} {page.keywords}"
+        entry = entries[f"{page.name}.html"]
+        names = f"{page.title} {page.keywords}"
         spellings = (names, normalize(names).replace("’", "'"), *page.word_weights)
         index["docs"].append({**entry, "text": " ".join((entry["text"].removeprefix(page.title), *spellings))})
     file.write_text(json.dumps(index), encoding="utf-8")

@@ -17,7 +17,9 @@ from typing import Any, NoReturn, TextIO
 from secretariat import __version__
 from secretariat.application.integrity_checks import build_integrity_report
 
-PASSED, FAILED, UNWRITABLE = 0, 1, 2
+PASSED = 0
+FAILED = 1
+UNWRITABLE = 2
 LIMIT_S = 300.0
 OLDEST_PYTHON = (3, 13, 15)
 OLDEST_SQLITE = (3, 51, 3)  # earlier ones can corrupt a file that is written during a checkpoint (« WAL-reset »)
@@ -225,8 +227,10 @@ def _check_migration(state: dict[str, Any]) -> str:
     from secretariat.db import migrate
     from secretariat.db.store import Store
 
-    folder, file = state["folder"] / "migrations", state["folder"] / "ancien.secretariat"
-    scripts, revisions = migrate.get_migrations_folder, migrate.list_revisions()
+    folder = state["folder"] / "migrations"
+    file = state["folder"] / "ancien.secretariat"
+    scripts = migrate.get_migrations_folder
+    revisions = migrate.list_revisions()
     (folder / "versions").mkdir(parents=True)
     for source in scripts().rglob("*.py"):
         if source.parent.name != "versions" or source.name.startswith(revisions[0]):
@@ -254,7 +258,9 @@ def _check_encryption(state: dict[str, Any]) -> str:
     from secretariat.db.store import Store
     from secretariat.db.verified_copy import copy_database
 
-    key, file, copy = EncryptionKey.generate(), state["folder"] / "ancien.secretariat", state["folder"] / "protégé"
+    key = EncryptionKey.generate()
+    file = state["folder"] / "ancien.secretariat"
+    copy = state["folder"] / "protégé"
     change_file_key(file, key, now=datetime.now(UTC), actor="", workstation="")
     store = Store.open(file)
     try:
@@ -301,7 +307,8 @@ def _check_member_exports(state: dict[str, Any]) -> str:
     """Export the members in every format and read each file back."""
     from secretariat.core import sandbox
 
-    app, results = state["app"], []
+    app = state["app"]
+    results = []
     with sandbox.reuse_sandbox_processes():  # one process reads them all
         for suffix in (".csv", ".xlsx", ".ods", ".vcf"):
             file = state["folder"] / f"adhérents{suffix}"
@@ -319,7 +326,8 @@ def _check_documents(state: dict[str, Any]) -> str:
     from secretariat.pdf.docx_writer import WordDocument, write_docx
     from secretariat.pdf.letterhead import Letterhead
 
-    app, folder = state["app"], state["folder"]
+    app = state["app"]
+    folder = state["folder"]
     cards = app.print_cards(folder / "cartes.pdf")
     letters = print_convocations(app, app.meetings.next_assembly_reference(), folder / "convocations.pdf")
     for name in ("cartes.pdf", "convocations.pdf"):
@@ -352,7 +360,8 @@ def _check_window(state: dict[str, Any]) -> str:
         qt.processEvents()
         assert not window.grab().isNull(), page.key
     assert window.isVisible()
-    title, state["context"] = window.windowTitle(), window.context
+    title = window.windowTitle()
+    state["context"] = window.context
     window.context.app = None
     window.context.runner.close()
     window.hide()
@@ -367,7 +376,9 @@ def _check_guide(state: dict[str, Any]) -> str:
     from secretariat.core.user_guide import PICTURE, list_passage_names, load_guide
     from secretariat.ui.shell.help_window import HelpReader
 
-    context, reader, count = state["context"], HelpReader(), 0
+    context = state["context"]
+    reader = HelpReader()
+    count = 0
     pages = load_guide(list_passage_names(context.features, context.member_kind))
     for page in pages.values():
         reader.show_markdown(page.text)

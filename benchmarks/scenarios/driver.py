@@ -72,7 +72,8 @@ def wait_until_idle(window: MainWindow) -> float:
     def is_idle() -> bool:
         nonlocal last_check, last_busy, longest_freeze
         now = time.perf_counter()
-        longest_freeze, last_check = max(longest_freeze, now - last_check), now
+        longest_freeze = max(longest_freeze, now - last_check)
+        last_check = now
         if not hasattr(window, "context") or window.context.app is None or window.context.runner.pending():
             last_busy = now
         return now - last_busy > _IDLE_SECONDS

@@ -76,7 +76,8 @@ def printed_convocation(scene: Scene) -> Subject:
 
 @picture("ag-pouvoirs", size=(1280, 600))
 def proxies(scene: Scene) -> Subject:
-    app, meeting_id = scene.app, _find_next_assembly(scene)
+    app = scene.app
+    meeting_id = _find_next_assembly(scene)
     voters = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote and not entry.reasons]
     for giver_id, holder_id in zip(voters[2:12:4], voters[20::4], strict=False):
         app.proxies.record(

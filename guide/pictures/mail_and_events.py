@@ -99,7 +99,8 @@ def template(scene: Scene) -> Subject:
 
 @picture("non-distribues", size=_WIDE)
 def undelivered(scene: Scene) -> Subject:
-    app, sender = scene.app, "contact@association.example"
+    app = scene.app
+    sender = "contact@association.example"
     text = load_correspondence(app, _route_to_members(scene), {})
     channels = {addressee.party_id: (Channel.EMAIL,) for addressee in text.addressees if addressee.email}
     queue_mailing(app, text, channels, enclosures=(), sender=sender, held_s=0)
@@ -137,7 +138,8 @@ def newsletter(scene: Scene) -> Subject:
 
 def _show_meal(scene: Scene, days_ahead: int) -> int:
     """Create a meal with a few registered members, show it and return its id."""
-    events, day = scene.app.events, scene.context.today() + timedelta(days=days_ahead)
+    events = scene.app.events
+    day = scene.context.today() + timedelta(days=days_ahead)
     event_id = events.create_event(
         CreateEvent(
             title="Repas de l’association",

@@ -35,7 +35,8 @@ def _find_assembly(scene: Scene, *, is_past: bool) -> int:
 
 def _check_in(scene: Scene) -> int:
     """Move to the evening of the next assembly, check in half of the voters and return the meeting's id."""
-    app, meeting_id = scene.app, _find_assembly(scene, is_past=False)
+    app = scene.app
+    meeting_id = _find_assembly(scene, is_past=False)
     held_on = app.meetings.detail(meeting_id).held_on
     app.meetings.convene(meeting_id)
     app.store.clock = FixedClock(datetime.combine(held_on, time(18, 30), app.zone))

@@ -59,7 +59,9 @@ class BackupManager:
         self, store: Store, *, count_members: Callable[[], int], exists: Callable[[], bool], zone: Callable[[], tzinfo]
     ) -> None:
         self._store = store
-        self._count_members, self._exists, self._zone = count_members, exists, zone
+        self._count_members = count_members
+        self._exists = exists
+        self._zone = zone
         store.run_when_idle(_IDLE_DELAY_S, self._on_idle)
         store.run_when_idle(
             _MIN_BACKUP_INTERVAL.total_seconds(), self.back_up_if_due
@@ -96,7 +98,8 @@ class BackupManager:
         file = self._source
         local_backups = self._list_own_backups()
         last_verified = next((backup for backup in local_backups if backup.is_verified), None)
-        mirror, mirrored_at = backup_mirror.get_backup_mirror(file), backup_mirror.get_last_mirrored_time(file)
+        mirror = backup_mirror.get_backup_mirror(file)
+        mirrored_at = backup_mirror.get_last_mirrored_time(file)
         return BackupStatus(
             created_at=last_verified.created_at if last_verified is not None else None,
             is_damaged=any(

@@ -465,7 +465,8 @@ class Application:
 
     def follow_shared_folder(self, shared: SharedFolder) -> None:
         """Refuse changes whenever this computer is not the folder's writer, and publish after each pause."""
-        store, self.shared_folder = self.store, shared
+        store = self.store
+        self.shared_folder = shared
         shared.on_stopped = partial(setattr, store, "read_only_error")
         store.run_when_idle(_PUBLICATION_DELAY_S, shared.publish)
         if not shared.is_writer:

@@ -11,7 +11,8 @@ from secretariat.hookspecs.database import MODELS
 
 def format_repair_losses(repaired: RepairResult) -> str:
     """Describe what a repair may have lost; empty when nothing is missing."""
-    lost, backup_at = repaired.lost, repaired.copied_at
+    lost = repaired.lost
+    backup_at = repaired.copied_at
     if not repaired.read and backup_at is not None:
         return _(
             "Nothing could be recovered from the damaged file. Anything entered after the backup of {when} is missing.",

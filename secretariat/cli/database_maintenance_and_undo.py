@@ -132,7 +132,8 @@ def create_demo(context: CommandContext, arguments: Any) -> None:
         context.open_target = str(file)
     if has_window or arguments.no_window:
         return
-    cards, letters = file.with_name("cartes.pdf"), file.with_name("convocations.pdf")
+    cards = file.with_name("cartes.pdf")
+    letters = file.with_name("convocations.pdf")
     if not (is_reused and cards.exists() and letters.exists()):
         from secretariat.features.meetings.convocation_printing import print_convocations
 
@@ -343,7 +344,8 @@ def encrypt_database(context: CommandContext, arguments: Any) -> None:
     from secretariat.core.encryption import EncryptionKey
     from secretariat.core.key_storage import mark_conversion_done
 
-    file, key = _close_for_key_change(context), EncryptionKey.generate()
+    file = _close_for_key_change(context)
+    key = EncryptionKey.generate()
     echo(
         _(
             "Print this key and keep it away from the computer. If you lose it, the data is lost: nobody can recover"

@@ -44,7 +44,8 @@ def _spell_french(number: int, *, is_final: bool = True) -> str:
     if number >= 80:
         return f"quatre-vingt-{_spell_french(number - 80)}" if number > 80 else "quatre-vingt" + "s" * is_final
     tens = min(number // 10, 6)
-    word, rest = _FRENCH_TENS.split()[tens - 1], number - tens * 10
+    word = _FRENCH_TENS.split()[tens - 1]
+    rest = number - tens * 10
     return f"{word}{' et ' if rest in (1, 11) else '-'}{_spell_french(rest)}" if rest else word
 
 

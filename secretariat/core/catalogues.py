@@ -89,7 +89,8 @@ def _as_tuple(string: str | list[str] | tuple[str, ...] | None) -> tuple[str, ..
 
 def _main() -> None:
     root = Path(__file__).resolve().parents[2]
-    messages, folder = extract_messages(root / "secretariat"), root / "resources" / "locale"
+    messages = extract_messages(root / "secretariat")
+    folder = root / "resources" / "locale"
     for code in sys.argv[1:]:
         create_catalogue(folder / f"{code}.po", messages)
     for po in sorted(folder.glob("*.po")):

@@ -15,7 +15,8 @@ from secretariat.core.postcode_lookup import Territory
 from secretariat.core.text_normalization import normalize
 
 # A year outside this range is a typo, and date arithmetic on it could overflow.
-FIRST_DAY, LAST_DAY = date(1800, 1, 1), date(2200, 12, 31)
+FIRST_DAY = date(1800, 1, 1)
+LAST_DAY = date(2200, 12, 31)
 _YEARS_AHEAD = 20
 # Fixed holidays as (month, day); then the days from Easter to Easter Monday, Ascension and Whit Monday.
 _HOLIDAYS = ((1, 1), (5, 1), (5, 8), (7, 14), (8, 15), (11, 1), (11, 11), (12, 25))
@@ -165,7 +166,8 @@ def _resolve_weekday(weekday: int, qualifier: str | None, tense: DateTense, toda
 
     Today counts, unless the qualifier is « prochain » or « dernier ».
     """
-    ahead, back = (weekday - today.weekday()) % 7, (today.weekday() - weekday) % 7
+    ahead = (weekday - today.weekday()) % 7
+    back = (today.weekday() - weekday) % 7
     if qualifier:
         return today + timedelta(days=(ahead or 7) if qualifier == "prochain" else -(back or 7))
     is_ahead = tense is DateTense.COMING or (not tense.is_past and ahead < back)
@@ -247,7 +249,8 @@ def compute_local_holidays(postcode: str, year: int) -> dict[date, str]:
 
 def _compute_easter(year: int) -> date:
     """Compute Easter Sunday with Butcher's algorithm."""
-    century, golden = year // 100, year % 19
+    century = year // 100
+    golden = year % 19
     moon = (19 * golden + century - century // 4 - (century - (century + 8) // 25 + 1) // 3 + 15) % 30
     week = (32 + 2 * (century % 4) + 2 * (year % 100 // 4) - moon - year % 4) % 7
     month, day = divmod(moon + week - 7 * ((golden + 11 * moon + 22 * week) // 451) + 114, 31)

@@ -34,7 +34,8 @@ class DiskBackedMap(Mapping[int, T]):
     def __setitem__(self, key: int, value: T) -> None:
         data = encrypt_bytes(pickle.dumps(value, pickle.HIGHEST_PROTOCOL), self._key)
         with self._lock:
-            offset, written = self._file.seek(0, os.SEEK_END), 0
+            offset = self._file.seek(0, os.SEEK_END)
+            written = 0
             try:
                 while written < len(data):
                     written += self._file.write(data[written:])

@@ -20,7 +20,10 @@ IDENTIFIER_SIZE = 16
 IDENTIFIER_PREFIX = b"SCRTKEY1"
 SMALL_FILE_MARK = b"AES-GCM1"  # follows the identifier, and tells a draft from a database
 _MAX_DAMAGED_BYTES = 2
-_SECRET_SIZE, _NONCE_SIZE, _CHECK_BITS, _KEY_LENGTH = 16, 12, 12, 28
+_SECRET_SIZE = 16
+_NONCE_SIZE = 12
+_CHECK_BITS = 12
+_KEY_LENGTH = 28
 _ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"  # Crockford's base 32, without the letters that look like digits
 _LOOKALIKES = str.maketrans("OIL", "011")
 
@@ -151,7 +154,8 @@ def decrypt_bytes(content: bytes, key: EncryptionKey | None = None) -> bytes:
     from cryptography.exceptions import InvalidTag
     from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
-    key, body = key or find_key(content[:IDENTIFIER_SIZE]), content[IDENTIFIER_SIZE + len(SMALL_FILE_MARK) :]
+    key = key or find_key(content[:IDENTIFIER_SIZE])
+    body = content[IDENTIFIER_SIZE + len(SMALL_FILE_MARK) :]
     try:
         return AESGCM(key._derive(b"file")).decrypt(body[:_NONCE_SIZE], body[_NONCE_SIZE:], None)
     except InvalidTag as error:

@@ -12,7 +12,8 @@ from pathlib import Path
 
 from secretariat.core.user_dirs import logs_folder
 
-TRACE_LOG, CRASH_LOG = "errors.log", "crash.log"
+TRACE_LOG = "errors.log"
+CRASH_LOG = "crash.log"
 _MAX_LINES = 300
 _CRASH_TITLE = re.compile(r"(Fatal Python error|Windows fatal exception): [\w -]+")
 _CRASH_FRAME = re.compile(r'  File "(?:.*[/\\])?(\w+\.py)", line (\d+) in ([\w<>]+)')

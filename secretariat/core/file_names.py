@@ -51,7 +51,8 @@ def with_safe_name(file: Path) -> Path:
 
 def find_unused_path(file: Path) -> Path:
     """Return the path if unused, otherwise the first free variant « name (2) », « name (3) »…"""
-    candidate, counter = file, 1
+    candidate = file
+    counter = 1
     while candidate.exists():
         counter += 1
         candidate = file.with_stem(f"{file.stem} ({counter})")

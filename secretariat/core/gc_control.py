@@ -55,7 +55,8 @@ def collect_garbage_if_due() -> int:
     Does nothing during a pause or while modules are being imported, which would only delay startup.
     """
     global _modules
-    before, _modules = _modules, len(sys.modules)
+    before = _modules
+    _modules = len(sys.modules)
     if _pauses or _modules > before:
         return 0
     freed = 0

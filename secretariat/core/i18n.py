@@ -17,7 +17,8 @@ from typing import Any, Self, TypeVar
 Reason = tuple[str, Mapping[str, Any]]
 """An untranslated ``N_`` message and its values."""
 
-DEFAULT_LANGUAGE, SOURCE_LANGUAGE = "fr", "en"
+DEFAULT_LANGUAGE = "fr"
+SOURCE_LANGUAGE = "en"
 
 _language = DEFAULT_LANGUAGE
 _catalogues: dict[str, _gettext.NullTranslations] = {}
@@ -35,7 +36,8 @@ class TextChoices(enum.StrEnum):
 
     def __new__(cls, value: str, label: str = "") -> Self:
         member = str.__new__(cls, value)
-        member._value_, member.label = value, label
+        member._value_ = value
+        member.label = label
         return member
 
 

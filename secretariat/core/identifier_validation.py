@@ -36,7 +36,8 @@ def are_sirets(texts: Sequence[str]) -> bool:
         return False
     if _LA_POSTE in data or "0" * 14 in texts:
         return False
-    digits, doubled = data.encode().translate(_DIGITS), data.encode().translate(_DOUBLED)
+    digits = data.encode().translate(_DIGITS)
+    doubled = data.encode().translate(_DOUBLED)
     company = ((doubled if index % 2 else digits)[index::14] for index in range(9))
     whole = ((digits if index % 2 else doubled)[index::14] for index in range(14))
     return _are_luhn_sums_valid(company, len(texts)) and _are_luhn_sums_valid(whole, len(texts))

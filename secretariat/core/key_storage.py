@@ -30,7 +30,8 @@ from secretariat.core.user_dirs import keys_folder
 
 MIN_PASSWORD_LENGTH = 10
 _SCRYPT_COST = 2**17  # OWASP's advice: 128 MB and a few tenths of a second
-_SALT_SIZE, _NONCE_SIZE = 16, 12
+_SALT_SIZE = 16
+_NONCE_SIZE = 12
 _KEYRING_SERVICE = "secretariat:key"
 _NO_KEYRING = N_("This computer has no safe place to remember a password. Untick the box to continue.")
 
@@ -110,7 +111,8 @@ def list_foreign_identifiers(association: str) -> list[bytes]:
 
 
 def _list_with_older_keys(key: EncryptionKey) -> list[EncryptionKey]:
-    entries, keys = _read_entries(), [key]
+    entries = _read_entries()
+    keys = [key]
     for newer in keys:
         for older in [older for older, entry in entries.items() if _get_newer_identifier(entry) == newer.identifier]:
             with suppress(ValueError):
@@ -205,7 +207,8 @@ def _derive(password: str, salt: str) -> bytes:
 
 def _find_holder(identifier: bytes) -> tuple[bytes, _Entry]:
     """Return the key, itself or a newer one, whose password opens a key; the entry is empty if there is none."""
-    entries, holder = _read_entries(), identifier
+    entries = _read_entries()
+    holder = identifier
     while entry := entries.pop(holder, None):
         if "wrapped" in entry and "salt" in entry:
             return holder, entry

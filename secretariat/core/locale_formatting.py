@@ -56,9 +56,11 @@ def format_short_money(amount: Decimal | None, currency: Currency | str) -> str:
 def format_number(value: int | Decimal) -> str:
     """Format a number with thousands separators and up to three decimals, e.g. « 1 234,5 »."""
     if isinstance(value, int):
-        digits, is_negative = f"{abs(value):,}", value < 0
+        digits = f"{abs(value):,}"
+        is_negative = value < 0
     else:
-        digits, is_negative = _format_decimal(abs(value), 3), value < 0
+        digits = _format_decimal(abs(value), 3)
+        is_negative = value < 0
     return (MINUS if is_negative and digits != "0" else "") + _localize_separators(digits)
 
 
@@ -225,7 +227,8 @@ def _localize_separators(digits: str) -> str:
 
 
 def _group_digits(digits: str, *sizes: int, space: str = NO_BREAK) -> str:
-    parts, start = [], 0
+    parts = []
+    start = 0
     for size in sizes:
         parts.append(digits[start : start + size])
         start += size

@@ -68,7 +68,8 @@ def read_encrypted_header(file: Path) -> bytes | None:
         except sqlite3.Error as error:
             if getattr(error, "sqlite_errorname", "") == "SQLITE_NOTADB":
                 with file.open("rb") as source:
-                    header, mark = source.read(IDENTIFIER_SIZE), source.read(len(SMALL_FILE_MARK))
+                    header = source.read(IDENTIFIER_SIZE)
+                    mark = source.read(len(SMALL_FILE_MARK))
                 return header if is_encrypted_header(header) and mark != SMALL_FILE_MARK else None
     return None
 

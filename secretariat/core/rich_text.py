@@ -116,27 +116,33 @@ def parse_markdown(text: str) -> tuple[MarkdownPart, ...]:
     parts: list[MarkdownPart] = []
     rows: list[list[Runs]] = []
     right: list[bool] = []
-    heading, number, open_items = 0, None, 0
+    heading = 0
+    number = None
+    open_items = 0
     for token in get_markdown_parser().parse(text):
         if token.type == "heading_open":
             heading = min(3, int(token.tag[1]))
         elif token.type == "list_item_open":
-            number, open_items = int(token.info) if token.info else BULLET, open_items + 1
+            number = int(token.info) if token.info else BULLET
+            open_items = open_items + 1
         elif token.type == "list_item_close":
-            number, open_items = None, open_items - 1
+            number = None
+            open_items = open_items - 1
         elif token.type == "tr_open":
             rows.append([])
         elif token.type == "th_open":
             right.append("right" in str(token.attrs.get("style", "")))
         elif token.type == "table_close":
             parts.append(MarkdownTable(tuple(map(tuple, rows)), tuple(right)))
-            rows, right = [], []
+            rows = []
+            right = []
         elif token.type == "inline" and rows:
             rows[-1].append(normalize_runs(iter_inline_runs(token)))
         elif token.type == "inline":
             runs = normalize_runs(run._replace(is_bold=False) if heading else run for run in iter_inline_runs(token))
             parts.append(MarkdownLine(runs, heading, number, 0 if number is None else open_items - 1))
-            heading, number = 0, None
+            heading = 0
+            number = None
         elif token.content.strip():
             parts.append(MarkdownLine((MarkdownRun(token.content.strip().replace("\n", LINE_BREAK)),)))
     return tuple(parts)
@@ -144,7 +150,9 @@ def parse_markdown(text: str) -> tuple[MarkdownPart, ...]:
 
 def iter_inline_runs(inline_token: Token) -> Iterator[MarkdownRun]:
     """Yield the formatted runs of a parsed paragraph, heading or cell."""
-    bold, italic, link = 0, 0, ""
+    bold = 0
+    italic = 0
+    link = ""
     for token in inline_token.children or ():
         bold += token.nesting if token.tag == "strong" else 0
         italic += token.nesting if token.tag == "em" else 0
@@ -175,7 +183,8 @@ def format_markdown(parts: Iterable[MarkdownPart]) -> str:
             paragraphs.append(f"{'#' * part.heading} {text}" if part.heading else text)
             markers = []
         else:
-            depth, number = min(part.depth, len(markers), MAX_LIST_DEPTH), part.number
+            depth = min(part.depth, len(markers), MAX_LIST_DEPTH)
+            number = part.number
             if depth and number and (depth == len(markers) or markers[depth] == "- "):
                 number = 1  # Markdown starts a nested list at no other number
             markers[depth:] = [f"{number}. " if number else "- "]
@@ -209,14 +218,17 @@ def _format_runs(runs: Runs, *, is_one_line: bool = False) -> str:
     for link, group in groupby(normalize_runs(_split_edges(runs)), key=lambda run: run.link):
         address = re.sub(r"&(?=#?\w+;)", r"\\&", link)
         separator = f"]({address})[" if link else _SEPARATOR  # links cannot be nested
-        inner, had_stars = "", False
+        inner = ""
+        had_stars = False
         for run in group:
-            stars, escaped = "*" * (2 * run.is_bold + run.is_italic), _escape(run.text)
+            stars = "*" * (2 * run.is_bold + run.is_italic)
+            escaped = _escape(run.text)
             if stars and inner and (had_stars or _is_ambiguous(escaped[0], inner[-1])):
                 inner = _append_bracket(inner, separator)
             elif had_stars and _is_ambiguous(inner.rstrip("*")[-1], escaped[0]):
                 inner += separator
-            inner, had_stars = f"{inner}{stars}{escaped}{stars}", bool(stars)
+            inner = f"{inner}{stars}{escaped}{stars}"
+            had_stars = bool(stars)
         text = _append_bracket(text, f"[{inner}]({address})") if link else text + inner
     return text.replace("\\\n", "&#10;") if is_one_line else text
 

@@ -77,7 +77,8 @@ class SandboxProcess:
         """
         from secretariat.core.i18n import get_language
 
-        requests, replies = self._process.stdin, self._process.stdout
+        requests = self._process.stdin
+        replies = self._process.stdout
         assert requests is not None
         assert replies is not None
         self.is_idle = False

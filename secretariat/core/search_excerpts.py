@@ -35,7 +35,9 @@ class HighlightedText:
 
 def highlight_matches(text: str, query: SearchQuery) -> HighlightedText:
     """Locate the query's words in a text; in a partly typed number, only the typed digits."""
-    marks, (exact, prefixes), dialled = [], query.highlight_terms, query.phone_digits
+    marks = []
+    exact, prefixes = query.highlight_terms
+    dialled = query.phone_digits
     for start, end, token in find_token_spans(text):
         if not (token in exact or token.startswith(prefixes) or (dialled and token.endswith(dialled))):
             continue

@@ -125,7 +125,8 @@ class SearchQuery:
         """Return the query's only word if it may be a year or a month, else an empty string."""
         if len(self.words) != 1 or self.is_amount:
             return ""
-        word, months = self.words[0].text, (get_month_tokens(month, get_language()) for month in range(1, 13))
+        word = self.words[0].text
+        months = (get_month_tokens(month, get_language()) for month in range(1, 13))
         return word if _YEAR.fullmatch(word) or (word,) in months else ""
 
     @property
@@ -232,7 +233,8 @@ def _parse_date(folded: str) -> tuple[date, tuple[str, ...]] | None:
             for index in range(1, 13)
             if any(token.startswith(name) for token in get_month_tokens(index, get_language()))
         )
-        month, year = next(named, 0), named_year
+        month = next(named, 0)
+        year = named_year
     try:
         day = date(int(year or 0) % 100 + 2000, int(month), int(number))
     except ValueError:

@@ -15,7 +15,8 @@ _TOKEN = re.compile(
     r"|\d{1,3}(?:\s\d{3})+(?!\d)(?:,\d\d(?!\d))?|\d+,\d\d(?!\d)"
     r"|[^\W_]+"
 )
-_NON_DIGIT, _FRENCH_PREFIX = re.compile(r"\D"), re.compile(r"^330?")
+_NON_DIGIT = re.compile(r"\D")
+_FRENCH_PREFIX = re.compile(r"^330?")
 _ENDINGS = (
     "ations", "ements", "eraient", "ation", "ement", "erait", "erais", "eront", "erons", "aient", "entes", "antes",
     "erai", "erez", "ente", "ents", "ante", "ants", "ees", "era", "ent", "ant", "ait", "ais", "ers", "ons", "iez",

@@ -44,10 +44,13 @@ class ServerAddress:
 
     @property
     def url(self) -> str:
-        host, options = f"[{self.host}]" if ":" in self.host else self.host, dict(self.options)
+        host = f"[{self.host}]" if ":" in self.host else self.host
+        options = dict(self.options)
         port = f":{self.port}" if self.port else ""
         if self.host.startswith("/"):
-            host, port, options = "", "", {"host": self.host, **({"port": port[1:]} if port else {}), **options}
+            host = ""
+            options = {"host": self.host, **({"port": port[1:]} if port else {}), **options}
+            port = ""
         user = f"{quote(self.user, safe='')}@" if self.user else ""
         query = f"?{urlencode(options, safe='/', quote_via=quote)}" if options else ""
         return f"postgresql://{user}{host}{port}/{quote(self.database, safe='')}{query}"

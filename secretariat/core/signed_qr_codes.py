@@ -21,7 +21,8 @@ from secretariat.core.locale_formatting import format_date
 
 _CODE_BYTES = 10
 _GRACE_DAYS = 365
-_CARD, _PROXY = "ASSO1", "POUV1"
+_CARD = "ASSO1"
+_PROXY = "POUV1"
 _PREFIX_PATTERN = re.compile(r"(ASSO|POUV)\d*\|", re.IGNORECASE)
 UNKNOWN_CODE_MESSAGE = N_("This QR code is not recognised. Scan it again, or search for the name.")
 
@@ -133,7 +134,8 @@ class ScannedCodeVerifier:
 
     def _parse_card(self, bearer: str, until: str) -> PrintedCode:
         valid_until = datetime.strptime(until, "%Y%m%d").date()
-        number, days_over = bearer.removeprefix("M"), (self.on - valid_until).days
+        number = bearer.removeprefix("M")
+        days_over = (self.on - valid_until).days
         is_active = not self.active_numbers.isdisjoint(list_candidate_member_numbers(number))
         is_last_years = is_active and 0 < days_over <= _GRACE_DAYS
         status = CodeStatus.GENUINE if days_over <= 0 or is_last_years else CodeStatus.EXPIRED

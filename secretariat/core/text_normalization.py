@@ -74,7 +74,8 @@ class _FoldingTable(dict[int, str]):
     """Map code points to normalised text, computing each entry on first use."""
 
     def __missing__(self, code: int) -> str:
-        folded, before = chr(code), ""
+        folded = chr(code)
+        before = ""
         while folded != before:
             before = folded
             characters = (
@@ -163,7 +164,8 @@ def is_same_name(typed: str, name: str) -> bool:
     """Return whether two names are equal up to rotation, like « guerin hugo » and « Hugo Guérin »."""
     if sum(map(len, _split_name_keys(typed))) != sum(map(len, _split_name_keys(name))):
         return False  # without rotating, which would freeze the window on a long pasted text
-    one, other = list_name_rotations(typed), list_name_rotations(name)
+    one = list_name_rotations(typed)
+    other = list_name_rotations(name)
     return bool(one and other) and (one[0] in other or other[0] in one)
 
 
@@ -199,7 +201,9 @@ def list_word_runs(tokens: Sequence[str]) -> list[str]:
 
 def is_named_in(name: str, text: str, ignored: Collection[str] = ()) -> bool:
     """Return whether a text contains all non-ignored words of a name, in any order, joined or separate."""
-    parts, text_runs, matched = split_words(name), set(list_word_runs(split_words(text))), set[str]()
+    parts = split_words(name)
+    text_runs = set(list_word_runs(split_words(text)))
+    matched = set[str]()
     for start, end in combinations(range(len(parts) + 1), 2):
         if "".join(parts[start:end]) in text_runs:
             matched.update(parts[start:end])
@@ -212,7 +216,8 @@ def is_name_prefix(typed: str, name: str) -> bool:
 
     For example, « legof » and « gof » both match « Gaël Le Goff ».
     """
-    parts, sought = split_words(name), name_key(typed)
+    parts = split_words(name)
+    sought = name_key(typed)
     return bool(sought) and any("".join(parts[index:]).startswith(sought) for index in range(len(parts)))
 
 
@@ -305,7 +310,8 @@ def build_firm_key(name: str) -> str:
 
 def sort_name_from_normalized(name: str, folded: str) -> str:
     """Return :func:`sort_name` for a name whose normalised form is already known."""
-    first, last = folded.partition(" ")[0], folded.rpartition(" ")[2]
+    first = folded.partition(" ")[0]
+    last = folded.rpartition(" ")[2]
     ends_plainly = first.isalnum() and last.isalnum() and first not in _LEGAL_FORMS and last not in _LEGAL_FORMS
     if ends_plainly and (name.isascii() or _WITHIN_WORDS.fullmatch(name) or _keeps_word_boundaries(name, folded)):
         return folded

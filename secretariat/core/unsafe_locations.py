@@ -95,12 +95,14 @@ def find_filesystem_type(file: PurePath, mounts: str) -> str:
 
     Octal escapes in mount points are decoded. Of two mounts on one folder, the later wins.
     """
-    kind, deepest = "", -1
+    kind = ""
+    deepest = -1
     for line in mounts.splitlines():
         fields = line.split()
         if len(fields) < 3:
             continue
         folder = PurePath(re.sub(r"\\([0-7]{3})", lambda code: chr(int(code[1], 8)), fields[1]))
         if file.is_relative_to(folder) and len(folder.parts) >= deepest:
-            kind, deepest = fields[2], len(folder.parts)
+            kind = fields[2]
+            deepest = len(folder.parts)
     return kind

@@ -20,7 +20,9 @@ _FRONT_MATTER = re.compile(r"\A---\n(.*?)^---\n", re.DOTALL | re.MULTILINE)
 _LONE_MARKER = re.compile(r"^ *(<!-- /?\w+ -->) *\n", re.MULTILINE)
 _WHOLE_LINE_PASSAGE = re.compile(r"^( *)(<!-- (\w+) -->)((?:(?!<!-- /\3).)*)(<!-- /\3 -->) *\n", re.MULTILINE)
 _INDEX_LINE = re.compile(r"^## (?P<part>.+)|^- \[(?P<title>.+)\]\((?P<name>.+)\.md\)", re.MULTILINE)
-_IN_TITLE, _IN_KEYWORDS, _IN_TEXT = 9, 4, 1
+_IN_TITLE = 9
+_IN_KEYWORDS = 4
+_IN_TEXT = 1
 _SYNONYM_SHARE = 0.6
 
 
@@ -62,7 +64,8 @@ class GuidePage:
 
 def list_index_entries() -> list[tuple[str, str, str]]:
     """Return the (part, title, name) of each page that ``index.md`` lists, in order."""
-    entries, part = [], ""
+    entries = []
+    part = ""
     for line in _INDEX_LINE.finditer(resource_path("guide", "index.md").read_text(encoding="utf-8")):
         if line["part"]:
             part = line["part"]

@@ -23,7 +23,8 @@ from secretariat.core.tempfiles import register_temp_path
 from secretariat.db.file_lineage_check import JournalEntryKey
 from secretariat.db.journal_actions import JournalAction
 
-SEEN_SUFFIX, LOST_SUFFIX = ".seen", ".lost"
+SEEN_SUFFIX = ".seen"
+LOST_SUFFIX = ".lost"
 _UNKNOWN_ACTION = N_("Action (details not available on this computer)")
 _lock = threading.RLock()  # backups shorten a log in the background
 

@@ -23,9 +23,13 @@ from secretariat.db.attachments import attachment
 _MIN_STREAM_SIZE = 4_096
 _WINDOW = 32_768  # size of the zlib window
 _FAST_COMPRESSION = 1
-_MAX_CACHED, _SMALL_PIECE_SIZE = 64, 1 << 18
+_MAX_CACHED = 64
+_SMALL_PIECE_SIZE = 1 << 18
 _STREAM = re.compile(rb"/Length (\d+)\b[^>]*>>\s*stream\r?\n")
-_PLAIN, _ZIPPED, _DELTA = b"p", b"z", b"l"  # first byte of a packed piece
+# first byte of a packed piece
+_PLAIN = b"p"
+_ZIPPED = b"z"
+_DELTA = b"l"
 
 _CONTENTS = select(attachment.c.digest, attachment.c.content).where(
     attachment.c.digest.in_(bindparam("digests", expanding=True))
@@ -52,7 +56,8 @@ class BlobPacker:
         Contents with the same ``similarity_key`` are compressed against the first of them.
         """
         new_pieces: dict[str, tuple[int, bytes]] = {}
-        remainder, pieces = bytearray(), []
+        remainder = bytearray()
+        pieces = []
         end = 0
         for begin, stop in _iter_large_streams(content):
             remainder += content[end:begin]
@@ -119,7 +124,8 @@ def store_blob_pieces(session: Session, new_pieces: Mapping[str, tuple[int, byte
 
 def delete_unused_blob_pieces(session: Session, manifests: Iterable[Sequence[Any]]) -> None:
     """Delete the pieces that none of the manifests uses, recompressing those that depended on them."""
-    used, column = _collect_digests(list(manifests)), attachment.c
+    used = _collect_digests(list(manifests))
+    column = attachment.c
     heads = select(column.digest, func.substr(column.content, 1, 33)).where(column.file_name == "")
     base_digests = {
         digest: bytes(head[1:]).hex() if head[:1] == _DELTA else "" for digest, head in session.execute(heads)
@@ -158,7 +164,9 @@ def _collect_digests(manifests: Sequence[Sequence[Any]]) -> set[str]:
 
 
 def _assemble(pieces: Sequence[Any], by_digest: Mapping[str, bytes]) -> bytes:
-    remainder, parts, end = by_digest[pieces[0]], [], 0
+    remainder = by_digest[pieces[0]]
+    parts = []
+    end = 0
     for offset, digest in zip(pieces[1::2], pieces[2::2], strict=True):
         parts += [remainder[end:offset], by_digest[digest]]
         end = offset
@@ -175,7 +183,8 @@ def _load_pieces(session: Session, digests: Collection[str], query: Select[Any])
     by_digest = {digest: piece for digest in digests if (piece := _piece_cache.get(digest)) is not None}
     missing = [digest for digest in digests if digest not in by_digest]
     for digest, packed in session.connection().execute(query, {"digests": missing}).all() if missing else ():
-        kind, rest = packed[:1], packed[1:]
+        kind = packed[:1]
+        rest = packed[1:]
         if kind == _DELTA:
             (dictionary,) = _load_required_pieces(session, [rest[:32].hex()]).values()
             by_digest[digest] = zlib.decompressobj(zdict=dictionary[-_WINDOW:]).decompress(rest[32:])

@@ -36,10 +36,13 @@ from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.server_lineage import ServerDatabase
 from secretariat.db.verified_copy import DamagedSourceError, check_different_files, copy_database, is_intact
 
-DAILY_BACKUPS, WEEKLY_BACKUPS, MONTHLY_BACKUPS = 7, 4, 12
+DAILY_BACKUPS = 7
+WEEKLY_BACKUPS = 4
+MONTHLY_BACKUPS = 12
 _UPGRADE_BACKUP_LIFETIME = timedelta(days=365)
 BACKUP_TIME_FORMAT = "%Y-%m-%d_%H-%M-%S"
-BEFORE_RESTORING, BEFORE_REPAIR = "avant-restauration", "abîmé"
+BEFORE_RESTORING = "avant-restauration"
+BEFORE_REPAIR = "abîmé"
 _REPLACED_FILE_NAME = re.compile(rf"(.+)-(?:{BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*")
 _LEGACY_FOLDER_NAME = re.compile(r"(.+)-[0-9a-f]{8}")  # named after the path of the file
 _FOLDER_INFO_FILE = "about.json"  # cannot collide with a backup's name
@@ -295,7 +298,8 @@ def find_intact_backup(file: Path) -> Backup | None:
 
 def _filter_same_history(file: Path, backups: list[Backup]) -> list[Backup]:
     """Drop the backups of diverged copies; if the file is unreadable, put those of other files last."""
-    matching, unsure = list[Backup](), list[Backup]()
+    matching = list[Backup]()
+    unsure = list[Backup]()
     for backup in backups:
         is_same_path = backup.original in ("", str(file))
         try:

@@ -26,7 +26,8 @@ def rows_to_columns(table: Table, rows: Sequence[dict[str, Any]]) -> Columns:
     """Convert rows to one list of values per table column, filling in scalar defaults."""
     columns: Columns = []
     for column in table.columns:
-        name, default = column.name, get_scalar_default(column)
+        name = column.name
+        default = get_scalar_default(column)
         columns.append([row.get(name, default) for row in rows])
     return columns
 

@@ -25,7 +25,8 @@ _RECENT_COUNT = 1000  # the journal has no index on its times, and every opening
 def write_calendar_entry(store: Store) -> Iterator[WriteUnit]:
     """Open a write unit without label or workstation, which Ctrl+Z passes over and no user is told about."""
     with store.write_upkeep("", **_VALUES) as unit:
-        unit.is_undoable, unit.workstation = False, ""
+        unit.is_undoable = False
+        unit.workstation = ""
         yield unit
 
 
@@ -44,7 +45,8 @@ def revert_premature_entries(store: Store) -> list[RowChange]:
 
 def _load_premature_ids(store: Store) -> list[int]:
     """Return the ids of the calendar entries to undo, newest first."""
-    entry, latest = journal_entry.c, store.clock.now() + _CLOCK_TOLERANCE
+    entry = journal_entry.c
+    latest = store.clock.now() + _CLOCK_TOLERANCE
     follows_date = (entry.message_values == json.dumps(_VALUES)) | entry.message.in_(_FORMER_MESSAGES)
     is_recent = entry.id > select(func.max(entry.id) - _RECENT_COUNT).scalar_subquery()
     query = select(entry.id).where(is_recent, entry.at > latest, entry.kind == "do", entry.undone_by.is_(None))

@@ -213,7 +213,8 @@ def load_last_write_time(session: Session, table: str, ids: Collection[int]) -> 
 
 
 def _load_latest_times(session: Session, table: str, ids: Collection[int], *operations: str) -> dict[int, datetime]:
-    entry, change = journal_entry, journal_change
+    entry = journal_entry
+    change = journal_change
     times: dict[int, datetime] = {}
     for row_id in ids:
         latest = session.scalar(
@@ -238,7 +239,8 @@ def load_journal_history(
 
     With ``table`` and ``row_id``, load only that row's entries, with the changed fields.
     """
-    entry, change = journal_entry, journal_change
+    entry = journal_entry
+    change = journal_change
     query = select(*HISTORY_COLUMNS).where(entry.c.message != "").order_by(entry.c.id.desc()).limit(limit)
     if before_id:
         query = query.where(entry.c.id < before_id)
@@ -253,7 +255,8 @@ def load_journal_history(
     for row in session.execute(query):
         changed: dict[str, tuple[Any, Any]] = {}
         if table and row.done == "update":
-            old, new = unpack_row_values(row.before) or {}, unpack_row_values(row.after) or {}
+            old = unpack_row_values(row.before) or {}
+            new = unpack_row_values(row.after) or {}
             changed = {name: (old.get(name), new.get(name)) for name in new}
         rows.append(
             HistoryRow(

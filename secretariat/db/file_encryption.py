@@ -116,7 +116,8 @@ def rewrite_under_key(file: Path, key: EncryptionKey | None, *, now: datetime, a
 
 def list_outdated_copies(file: Path) -> list[Path]:
     """List the backups and other copies of a file that are not under its key, except those whose key is unknown."""
-    key, outdated = read_file_key(file), []
+    key = read_file_key(file)
+    outdated = []
     backups = [backup.path for backup in (*list_backups(file), *list_mirrored_backups(file))]
     for copy in dict.fromkeys((*backups, *_iter_set_aside_files(file), *list_version_files(file))):
         with contextlib.suppress(KeyRequiredError):
@@ -130,7 +131,8 @@ def reencrypt_copies(file: Path) -> list[Path]:
 
     A copy that is damaged, open or on a full disk is left as it is, and stays in :func:`list_outdated_copies`.
     """
-    key, converted = read_file_key(file), []
+    key = read_file_key(file)
+    converted = []
     for copy in list_outdated_copies(file):
         with contextlib.suppress(SecretariatError):
             with _rewrite(copy, key, is_checked=False):

@@ -34,7 +34,8 @@ class RetryableOperation:
     """
 
     def __init__(self, number: str = "", *, device: str = "") -> None:
-        self.number, self.device = number or uuid4().hex, device
+        self.number = number or uuid4().hex
+        self.device = device
         self._step = 0
         self._results: dict[int, tuple[Any, int]] = {}  # step -> (result, last step of the same call)
         self._uncertain_steps: dict[int, InfrastructureError] = {}
@@ -53,7 +54,8 @@ class RetryableOperation:
     def next_step(self, is_journaled: Callable[[str], bool]) -> str:
         """Return the id of the next write unit, or raise ``StepAlreadyDoneError`` if it already ran."""
         self._step += 1
-        step, number = self._step, f"{self.number}-{self._step}"
+        step = self._step
+        number = f"{self.number}-{self._step}"
         if step in self._results and (step not in self._uncertain_steps or is_journaled(number)):
             self._uncertain_steps.pop(step, None)
             result, self._step = self._results[step]

@@ -221,7 +221,8 @@ def read_lacking_actions(version: Path, current: sqlite3.Connection, *, mode: st
 
 def _list_versions(folder: Path, current: Path) -> list[tuple[Path | None, list[JournalAction]]]:
     """Pair each kept version, longest first, with the entries that the file lacks; then None with those only logged."""
-    files, logs = sorted(folder.glob(f"*{SUFFIX}")), sorted(folder.glob(f"*{LOST_SUFFIX}"))
+    files = sorted(folder.glob(f"*{SUFFIX}"))
+    logs = sorted(folder.glob(f"*{LOST_SUFFIX}"))
     versions: list[tuple[Path | None, list[JournalAction]]] = []
     if not (files or logs):
         return versions
@@ -274,7 +275,8 @@ def _build_report(
     current: Path, version_file: Path | None, actions: list[JournalAction], *, fork_id: int
 ) -> MissingActionsReport:
     numbered = {(record.table, record.number): record for action in actions for record in action.records}
-    duplicates, reusable = [], []
+    duplicates = []
+    reusable = []
     with raw_connection(current) as connection:
         current_entries = connection.execute(_ENTRIES_SINCE, (fork_id,)).fetchall()
         records = [record for action in actions for record in action.records]

@@ -65,10 +65,12 @@ def restore_row(unit: WriteUnit, change: RowChange) -> None:
     Does nothing if these values changed since, if a unique or foreign key constraint would break, or if the row was
     deleted before an upgrade gave its table a required column.
     """
-    session, kind = unit.session, get_model_class(change.table)
+    session = unit.session
+    kind = get_model_class(change.table)
     if not change.before or (change.operation == "update" and not is_change_current(session, change)):
         return
-    table, before = Base.metadata.tables[change.table], _deserialize_values(change.table, change.before)
+    table = Base.metadata.tables[change.table]
+    before = _deserialize_values(change.table, change.before)
     row = session.get(kind, change.first_id)
     if (row is None) != (change.operation == "delete"):
         return

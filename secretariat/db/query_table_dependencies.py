@@ -31,7 +31,8 @@ class TableReadTracker:
 
         If ``progress`` is cancelled, reading stops at the next unit of work.
         """
-        self._local.tables, self._local.progress = tables, progress
+        self._local.tables = tables
+        self._local.progress = progress
         try:
             yield
         finally:

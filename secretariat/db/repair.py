@@ -205,7 +205,9 @@ class _Salvager:
             counts = (
                 connection.execute(f'SELECT count(*) FROM "{name}"').fetchone()[0] for name in _list_tables(connection)
             )
-            self.read, self.copied, self.unsure = 0, sum(counts), 0
+            self.read = 0
+            self.copied = sum(counts)
+            self.unsure = 0
             self.lost = Counter(dict.fromkeys(_list_tables(connection), 0))
 
     def _salvage_all(self, old: _DamagedFile) -> None:
@@ -284,7 +286,8 @@ class _Salvager:
             elif may_correct and current is not None and (version is None or current[version] == row[version]):
                 self._new.execute(f'DELETE FROM "{table}" WHERE rowid = ?', row[:1])
                 inserted = self._insert_row(table, columns, row)
-                self.read, self.copied = self.read - 1, self.copied + inserted
+                self.read = self.read - 1
+                self.copied = self.copied + inserted
                 self._count_lost(table, 1 - inserted)
                 self._confirmed += inserted
 
@@ -315,7 +318,8 @@ class _Salvager:
                     else []
                 )
                 if parent_rows and self._insert_row(parent, columns, parent_rows[0]):
-                    self.copied, self._confirmed = self.copied + 1, self._confirmed + 1
+                    self.copied = self.copied + 1
+                    self._confirmed = self._confirmed + 1
                 else:
                     self._count_lost(
                         table, self._new.execute(f'DELETE FROM "{table}" WHERE rowid = ?', (row_id,)).rowcount
@@ -354,7 +358,9 @@ def _find_next_readable(old: _DamagedFile, table: str, first: int) -> int:
         step *= 2
         if step >= _LAST_ID:
             return _LAST_ID
-    low, high = first + step // 2, first + step  # low is unreadable, high is readable
+    # low is unreadable, high is readable
+    low = first + step // 2
+    high = first + step
     while high - low > 1:
         middle = (low + high) // 2
         low, high = (low, middle) if _can_read(old, table, middle) else (middle, high)

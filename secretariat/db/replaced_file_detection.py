@@ -60,7 +60,8 @@ class OpenFileGuard:
     """Track the identity and the journal of the database file and WAL that an engine's connections use."""
 
     def __init__(self, file: Path, engine: Engine) -> None:
-        self.file, self._engine = file, engine
+        self.file = file
+        self._engine = engine
         self._wal = Path(f"{file}-wal")
         self._identities = (_get_identity(file), _get_identity(self._wal))
         self._abandoned: FileAbandonedError | None = None
@@ -145,14 +146,16 @@ class OpenFileGuard:
             raise FileAbandonedError(_REPLACED, name=self.file.name)
 
     def _is_renamed_over(self) -> bool:
-        current, original = _get_identity(self.file), self._identities[0]
+        current = _get_identity(self.file)
+        original = self._identities[0]
         return None not in (current, original) and current != original
 
     def note_last_entry(self) -> None:
         """Remember how far the journal goes; call it after each commit."""
         with suppress(sqlite3.Error), self.connection() as connection:
             version = _read_data_version(connection)
-            self._last_entry, self._data_version = read_last_entry_key(connection), version
+            self._last_entry = read_last_entry_key(connection)
+            self._data_version = version
 
     def _is_overwritten(self) -> bool:
         """Return whether the file changed other than by a checkpoint; if that cannot be told yet, it has not."""
@@ -169,7 +172,8 @@ class OpenFileGuard:
                 return True
             except sqlite3.Error:
                 return False
-            self._signature, self._main_entry = signature, main_entry
+            self._signature = signature
+            self._main_entry = main_entry
         self.note_last_entry()
         return False
 

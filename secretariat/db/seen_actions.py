@@ -52,7 +52,9 @@ from secretariat.db.writer_note import get_note_file
 
 logger = logging.getLogger("secretariat")
 
-_MAX_LOGGED_ENTRIES, _MAX_LOGGED_RECORDS = 200, 500  # at once; a backup soon holds the rest
+# at once; a backup soon holds the rest
+_MAX_LOGGED_ENTRIES = 200
+_MAX_LOGGED_RECORDS = 500
 _FIRST_KEY = "SELECT id, at, seat FROM journal_entry ORDER BY id LIMIT 1"
 _LATEST_KEYS = "SELECT id, at, seat FROM journal_entry ORDER BY id DESC LIMIT 100000"
 
@@ -74,7 +76,8 @@ class SeenActions:
     """Follow the journal of one open file; each method takes a connection to that file."""
 
     def __init__(self, file: Path, key: EncryptionKey | None) -> None:
-        self._file, self._key = file, key
+        self._file = file
+        self._key = key
         self._is_followed = not file.is_relative_to(cache_folder())  # copies made to be looked at
         self._log: Path | None = None
         self._last_id = 0
@@ -143,7 +146,8 @@ class SeenActions:
     def _keep_if_diverged(self, copy: Path, connection: sqlite3.Connection, folder: Path) -> bool:
         mode = "ro&immutable=1"  # creates no file beside the copy
         with raw_connection(copy, mode=mode) as other:
-            first, last = other.execute(_FIRST_KEY).fetchone(), read_last_entry_key(other)
+            first = other.execute(_FIRST_KEY).fetchone()
+            last = read_last_entry_key(other)
         if not has_journal_entry(connection, first) or find_version_file(folder, last):
             return False
         acknowledged = read_acknowledged(folder)

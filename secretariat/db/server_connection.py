@@ -50,7 +50,8 @@ def _diagnose(parameters: dict[str, Any]) -> str:
             return "28P01"
     finally:
         connection.finish()
-    host, mode = parameters.get("hostaddr") or parameters.get("host") or "/", parameters["sslmode"]
+    host = parameters.get("hostaddr") or parameters.get("host") or "/"
+    mode = parameters["sslmode"]
     if not host.startswith("/") and mode not in OPTIONAL_TLS_MODES:
         answer = _request_tls(host, int(parameters.get("port") or DEFAULT_PORT))
         if answer == b"N":

@@ -58,8 +58,11 @@ from secretariat.db.writer_note import build_busy_error, get_note_file
 logger = logging.getLogger("secretariat")
 
 _LINK_FILE = "link.json"
-_MAX_NOTE_SIZE, _MAX_NAME_LENGTH = 4_096, 80
-_SERVER, _MANY_TAKEOVERS = "server", 1_000  # the note that announces a move outranks the others
+_MAX_NOTE_SIZE = 4_096
+_MAX_NAME_LENGTH = 80
+# the note that announces a move outranks the others
+_SERVER = "server"
+_MANY_TAKEOVERS = 1_000
 _UNREACHABLE = N_("The shared folder “{folder}” cannot be reached. Plug in the stick, or check the connection.")
 _NOT_ARRIVED = N_("The latest version of the association has not arrived in the shared folder yet.")
 _OUTDATED = N_("A newer version of the association has arrived in the shared folder.")
@@ -203,7 +206,8 @@ def start_sharing(file: Path, folder: Path) -> SharingLink:
     A file that is in that folder becomes the shared copy. Raises ``WrongFileError`` if the folder has another
     association under the same name, and ``InfrastructureError``.
     """
-    identity, shared_file = read_association_identity(file), folder / file.name
+    identity = read_association_identity(file)
+    shared_file = folder / file.name
     is_in_folder = _is_same_path(shared_file, file)
     local_file = file
     try:
@@ -366,12 +370,15 @@ class SharedFolder:
     """
 
     def __init__(self, link: SharingLink, *, workstation: str, name: str, now: Callable[[], datetime]) -> None:
-        self.link, self.name = link, name
-        self.local_file, self.shared_file = Path(link.local_file), Path(link.shared_file)
+        self.link = link
+        self.name = name
+        self.local_file = Path(link.local_file)
+        self.shared_file = Path(link.shared_file)
         self.obstacle: ReadOnlyError | None = None
         self.is_writer = self.is_outdated = False
         self.on_stopped: Callable[[ReadOnlyError], object] = lambda _obstacle: None
-        self._workstation, self._now = workstation, now
+        self._workstation = workstation
+        self._now = now
         self._notes_folder = get_notes_folder(self.shared_file)
         self._note_file = self._notes_folder / _get_note_name(workstation)
         self._note: WorkNote | None = None
@@ -410,7 +417,8 @@ class SharedFolder:
                     1 + max((note.takeovers for note in notes.values() if note), default=0) if self.obstacle else 0
                 )
                 self._note = WorkNote(workstation=self._workstation, name="", since=self._now(), takeovers=takeovers)
-                self.is_writer, self.obstacle = True, None
+                self.is_writer = True
+                self.obstacle = None
             with suppress(OSError, InfrastructureError):  # the next refresh tries again
                 self._update_note()
                 for file in notes.keys() - {self._note_file} if self.is_writer else ():
@@ -430,7 +438,8 @@ class SharedFolder:
                 self._receive(can_replace=False)
                 self.obstacle = self._find_obstacle(self._read_notes())
                 if self.obstacle is not None and self.is_writer:
-                    self.is_writer, self._is_publication_due = False, True
+                    self.is_writer = False
+                    self._is_publication_due = True
                     self.on_stopped(self.obstacle)
                 if self._is_publication_due or (self.is_writer and self._is_copy_exposed):
                     self._publish()
@@ -459,7 +468,8 @@ class SharedFolder:
                 is_published = self._shared_entry == self._read_local_entry()
                 if not (self._was_working and get_note_file(self.local_file).exists()):  # a command beside the window
                     self._update_note()
-            self._note, self._is_closed = None, True
+            self._note = None
+            self._is_closed = True
             return is_published
 
     def stop_writing(self, reason: ReadOnlyError) -> None:
@@ -541,7 +551,8 @@ class SharedFolder:
                     last_entry = self._read_local_entry() if relation is _Relation.NEWER else last_entry
                     if can_replace:  # a lost local file has just got its key back, which the shared copy may lack
                         self._is_copy_exposed = weakens_protection(self.shared_file, self.local_file)
-        self._signature, self._shared_entry = signature, last_entry
+        self._signature = signature
+        self._shared_entry = last_entry
 
     def _receive_conflicted_copy(self, file: Path, *, can_replace: bool) -> None:
         """Take a copy that continues the local file, and keep one that has diverged from it."""

@@ -62,7 +62,8 @@ if TYPE_CHECKING:
 
     from secretariat.core.encryption import EncryptionKey
 
-_CHECKPOINT_DELAY_S, _CHECKSUM_DELAY_S = 0.3, 3.0
+_CHECKPOINT_DELAY_S = 0.3
+_CHECKSUM_DELAY_S = 3.0
 _CHECK_WHOLE_FILE_BELOW = 64 * 1024 * 1024
 
 
@@ -155,8 +156,11 @@ class Store:
         A database that is damaged, newer or from another program is rejected and left untouched. A file that is
         write-protected or, unless ``takes_over``, open on another computer is only read, through a private copy.
         """
-        target, clock = normalize_database_target(target), clock or SystemClock()
-        file, note, refusal = Path(target), None, None
+        target = normalize_database_target(target)
+        clock = clock or SystemClock()
+        file = Path(target)
+        note = None
+        refusal = None
         if not is_server(target) and os.path.isfile(file):
             if read_only:
                 refusal = ReadOnlyError() if needs_private_copy(file) else None
@@ -168,7 +172,9 @@ class Store:
         if refusal is not None:
             copy = make_private_copy(file)
             store = cls._open(str(copy), clock, actor, workstation, read_only=False)  # recovers and upgrades the copy
-            store.target, store._private_copy, store.read_only_error = target, copy, refusal
+            store.target = target
+            store._private_copy = copy
+            store.read_only_error = refusal
             return store
         try:
             store = cls._open(target, clock, actor, workstation, read_only=read_only)
@@ -192,7 +198,8 @@ class Store:
             if not read_only and has_foreign_wal(file):
                 put_wal_aside(file)
             check_database_file(file)
-            is_altered, was_copy = _detect_alteration(file), is_unused_copy(file)
+            is_altered = _detect_alteration(file)
+            was_copy = is_unused_copy(file)
             engine = create_sqlite_engine(file, read_only=read_only)
         with translating_database_errors(str(target)):
             rights = check_login_can_read(engine) if is_server(target) else None
@@ -209,7 +216,8 @@ class Store:
                 else:
                     upgrade(engine, Path(target))
         store = cls(engine, target, clock=clock, actor=actor, workstation=workstation, read_only=read_only)
-        store.is_altered, store.was_copy = is_altered, was_copy
+        store.is_altered = is_altered
+        store.was_copy = was_copy
         store.login_rights = rights
         if rights is not None and not rights.can_write:
             store.read_only_error = ReadOnlyError(SERVER_READ_ONLY_MESSAGE)

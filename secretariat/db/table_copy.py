@@ -169,7 +169,8 @@ def _read_snapshot(source: str) -> Iterator[Connection]:
                 raise DamagedFileError(DAMAGED_FILE_MESSAGE, name=file.name)
         except sqlite3.Error as error:
             raise translate_copy_error(error, file, file) from error
-        engine, options = create_sqlite_engine(file, read_only=True), {}
+        engine = create_sqlite_engine(file, read_only=True)
+        options = {}
     try:
         with translating_database_errors(source):
             migrate.needs_migration(engine, source)

@@ -122,8 +122,10 @@ class UndoLog:
             if not row.is_undoable:
                 _check_not_ended_by_upgrade(row)
                 raise NothingToUndoError(N_("This action cannot be undone."))
-            unit.kind, unit.undoes = "undo", target_id
-            unit.message, unit.values = row.message, json.loads(row.message_values)
+            unit.kind = "undo"
+            unit.undoes = target_id
+            unit.message = row.message
+            unit.values = json.loads(row.message_values)
             if row.counter:
                 name, values = json.loads(row.counter)
                 self._handlers[name](unit, values)
@@ -140,8 +142,10 @@ class UndoLog:
             raise NothingToUndoError(N_("There is nothing to redo."))
         with self._store.write("") as unit:
             row = _load_entry(unit.session, target_id)
-            unit.kind, unit.undoes = "redo", target_id
-            unit.message, unit.values = row.message, json.loads(row.message_values)
+            unit.kind = "redo"
+            unit.undoes = target_id
+            unit.message = row.message
+            unit.values = json.loads(row.message_values)
             _check_no_later_changes(unit.session, target_id, after=row.undone_by)
             if row.counter:
                 self._replay(unit, load_row_changes(unit.session, row.undone_by), backwards=True)
@@ -161,7 +165,8 @@ class UndoLog:
 
 def revert_entry(unit: WriteUnit, entry_id: int) -> None:
     """Make a unit undo an entry that users cannot undo. Raises ``UserError`` if a later action depends on it."""
-    unit.kind, unit.undoes = "undo", entry_id
+    unit.kind = "undo"
+    unit.undoes = entry_id
     _check_no_later_changes(unit.session, entry_id, after=entry_id)
     _replay(unit, reversed(load_row_changes(unit.session, entry_id)), backwards=True)
     _set_undone(unit, entry_id, undone=True)
@@ -189,7 +194,8 @@ def _set_undone(unit: WriteUnit, entry_id: int, *, undone: bool) -> None:
 
 
 def _check_no_later_changes(session: Session, entry_id: int, *, after: int) -> None:
-    own_change, later_change = aliased(journal_change), aliased(journal_change)
+    own_change = aliased(journal_change)
+    later_change = aliased(journal_change)
     later = (
         select(journal_entry.c.message, journal_entry.c.message_values)
         .join(later_change, later_change.c.entry_id == journal_entry.c.id)
@@ -219,7 +225,8 @@ def _check_no_orphans(session: Session) -> None:
     orphan = session.execute(text("PRAGMA foreign_key_check")).first()
     if orphan is None:
         return
-    entry, change = journal_entry, journal_change
+    entry = journal_entry
+    change = journal_change
     query = (
         select(entry.c.message, entry.c.message_values, entry.c.undone_by)
         .join(change, change.c.entry_id == entry.c.id)

@@ -31,7 +31,8 @@ def coalesce_with_last_entry(
         (change.table, change.first_id, "update")
     ]:
         return
-    change.before, change.after = change.before | last_changes[0].before, last_changes[0].after | change.after
+    change.before = change.before | last_changes[0].before
+    change.after = last_changes[0].after | change.after
     session.execute(delete(journal_change).where(journal_change.c.entry_id == last.id))
     emptied = {"kind": "merged", "message": "", "message_values": "{}", "is_undoable": False}
     session.execute(update(journal_entry).where(journal_entry.c.id == last.id).values(emptied))

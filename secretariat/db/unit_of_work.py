@@ -35,7 +35,8 @@ from secretariat.db.version_conflicts import load_own_changes_since
 R = TypeVar("R", bound=Record)
 _BLOCK_SIZE = 5_000
 _STILL_REFERENCED = N_("This item cannot be deleted because other data uses it. Delete that data first.")
-_INSERT_ENTRY, _INSERT_CHANGE = insert(journal_entry), insert(journal_change)
+_INSERT_ENTRY = insert(journal_entry)
+_INSERT_CHANGE = insert(journal_change)
 
 
 class ReadUnit:

@@ -24,7 +24,9 @@ from secretariat.core.user_dirs import versions_root
 from secretariat.db.errors import ReadOnlyError
 from secretariat.db.raw_sqlite import read_file_key
 
-_DIGEST_SIZE, _MAX_SIZE, _MAX_NAME_LENGTH = 16, 4_096, 80
+_DIGEST_SIZE = 16
+_MAX_SIZE = 4_096
+_MAX_NAME_LENGTH = 80
 _HEADER_SIZE = 3 * _DIGEST_SIZE
 WRITE_PROTECTED_MESSAGE = N_(
     "You can only read: “{name}” is write-protected. To change it, copy it to your documents and open the copy."
@@ -103,7 +105,8 @@ class WriterNote:
     """Hold this computer's right to write to a file."""
 
     def __init__(self, file: Path, name: str, since: datetime) -> None:
-        self._file, self._note = file, get_note_file(file)
+        self._file = file
+        self._note = get_note_file(file)
         self._text = json.dumps([name, since.isoformat()]).encode()
         self._content = b""
         self.is_new = False  # there was no note before this one

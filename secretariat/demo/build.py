@@ -96,7 +96,8 @@ def build_demo(
 
 
 def _build_cluster_demo(app: Application, demo_profile: DemoProfile, members: int | None, progress: Progress) -> None:
-    steps, done = DEMO_STEPS.all(), 0
+    steps = DEMO_STEPS.all()
+    done = 0
 
     def report_progress(*_step_progress: object) -> None:
         progress.update(done, len(steps), _("Preparing the demonstration"))

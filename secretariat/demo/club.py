@@ -50,7 +50,9 @@ from secretariat.features.tasks.commands import SaveTask
 if TYPE_CHECKING:
     from secretariat.application import Application
 
-_ADULT, _YOUTH, _FAMILY = "Adulte", "Jeune", "Famille"
+_ADULT = "Adulte"
+_YOUTH = "Jeune"
+_FAMILY = "Famille"
 _RATES = ((_ADULT, 35), (_YOUTH, 15), (_FAMILY, 60))
 _LEVELS = ("Balade", "Randonnée", "Marche sportive")
 _TOWNS = (("79510", "Coulon"), ("79510", "Coulon"), ("79460", "Magné"), ("79000", "Niort"))
@@ -85,7 +87,9 @@ _BUREAU_NOTES = (
     "**→ À faire\u00a0:** Camille demande un devis au traiteur, avant le {due}.",
 )
 _LONE_CHILD = ("M.", "Samuel", "Vasseur", 15)  # his guardian is no member
-_SINGLE_COUNT, _NEWCOMER_COUNT, _LEAVER_COUNT = 38, 6, 2
+_SINGLE_COUNT = 38
+_NEWCOMER_COUNT = 6
+_LEAVER_COUNT = 2
 _PRESIDENT_WORD = (
     "Chères marcheuses, chers marcheurs,\n\n"
     "Sous le soleil ou sous la pluie, nous nous sommes retrouvés un dimanche sur trois place de l’Église. Ce qui me "
@@ -218,7 +222,8 @@ class _ClubBuilder:
 
     def add_dues(self) -> None:
         """Record last season as fully paid; in this one two members have left and about one in seven still owes."""
-        dues, last = self.app.dues, self.last_season
+        dues = self.app.dues
+        last = self.last_season
         lines = tuple(ScaleLineRow(category_id=self.categories[name], amount=Decimal(price)) for name, price in _RATES)
         scale_id = dues.save_scale(SaveScale(name=f"Tarifs {last.label}", effective_on=last.starts_on, lines=lines))
         dues.call_dues(
@@ -238,7 +243,8 @@ class _ClubBuilder:
         self._record_payments(self.season, unpaid_share=0.15)
 
     def _record_payments(self, season: MembershipPeriod, unpaid_share: float) -> None:
-        officer_ids, payments = list(self.members)[: len(_OFFICERS)], []
+        officer_ids = list(self.members)[: len(_OFFICERS)]
+        payments = []
         for due in self.app.dues.campaign_detail(season.year).rows:
             if due.balance <= 0 or (due.party_id not in officer_ids and self.random.random() < unpaid_share):
                 continue
@@ -256,7 +262,8 @@ class _ClubBuilder:
 
     def add_events(self) -> None:
         """Plan a walk every third Sunday and a meal in June, and tick who came to those that are past."""
-        events, walks = [], cycle(_WALKS)
+        events = []
+        walks = cycle(_WALKS)
         for season in (self.last_season, self.season):
             first_sunday = season.starts_on + timedelta(days=13 - season.starts_on.weekday())
             for weeks in range(0, 40, 3):
@@ -285,7 +292,8 @@ class _ClubBuilder:
         app.association.set_statute(replace(quorum, article="art. 9"))
 
         coming_on = compute_next_assembly_date(self.today) + timedelta(days=1)
-        held_on, president_id = coming_on - timedelta(weeks=52), next(iter(self.members))
+        held_on = coming_on - timedelta(weeks=52)
+        president_id = next(iter(self.members))
         if held_on.month in (9, 10):  # too few members have paid by then to make a quorum
             held_on += timedelta(weeks=9)
         president = " ".join(_OFFICERS[0][2:])
@@ -324,7 +332,8 @@ class _ClubBuilder:
 
     def _add_election(self, meeting_id: int) -> None:
         """Put the officers up for re-election."""
-        voting, agenda = self.app.voting, self.app.meetings.detail(meeting_id).agenda
+        voting = self.app.voting
+        agenda = self.app.meetings.detail(meeting_id).agenda
         item_id = next(item.id for item in agenda if item.title.startswith("Élection"))
         election_id = voting.save_election(
             SaveElection(

@@ -12,7 +12,8 @@ from secretariat.demo.association_profiles import DemoProfile
 from secretariat.features.events.rules import EventKind
 from secretariat.features.events.rules.repetition import WEEK, NthWeekday
 
-_OPENS, _CLOSES = (1, 5), (12, 21)
+_OPENS = (1, 5)
+_CLOSES = (12, 21)
 
 
 class DemoEventSeries(NamedTuple):

@@ -56,7 +56,8 @@ def decode_text(data: bytes, encoding: str | None = None) -> tuple[str, str]:
     start = 0
     for mark, name in _BOMS:
         if data.startswith(mark) and (chosen == name or name.startswith(chosen) or chosen in ("utf-16", "utf-8")):
-            start, chosen = len(mark), name
+            start = len(mark)
+            chosen = name
             break
     codec = "utf-8" if chosen == "utf-8-sig" else chosen
     try:
@@ -89,7 +90,8 @@ def guess_encoding(data: bytes) -> str:
     sample = data[:_SAMPLE_SIZE]
     if b"\0" in sample:
         pairs = max(len(sample) // 2, 1)
-        even, odd = sample[0::2].count(0), sample[1::2].count(0)
+        even = sample[0::2].count(0)
+        odd = sample[1::2].count(0)
         # Western text has a NUL in nearly every pair, on one side only; anything else is not text.
         if odd > pairs * 0.6 and even < pairs * 0.2:
             return "utf-16-le"

@@ -172,7 +172,8 @@ def _build_settlement(bill: FacturXInvoice) -> _OptionalElement:
     """Build the settlement; a paid invoice is due on its payment date (BR-FR-CO-09)."""
     account = _group("PayeePartyCreditorFinancialAccount", _text("IBANID", bill.iban))
     means = _group("SpecifiedTradeSettlementPaymentMeans", _text("TypeCode", "30"), account) if bill.iban else None
-    due_on, earlier = bill.due_on if bill.left else bill.paid_on or bill.due_on, list[_OptionalElement]()
+    due_on = bill.due_on if bill.left else bill.paid_on or bill.due_on
+    earlier = list[_OptionalElement]()
     if bill.cancels:
         number, day = bill.cancels
         earlier = [_text("IssuerAssignedID", number), _day("FormattedIssueDateTime", day, "qdt")]

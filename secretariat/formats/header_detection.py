@@ -102,7 +102,8 @@ def find_header_layout(rows: Sequence[Row], *, has_header: bool | None = None) -
 
 def _is_group_header(rows: Sequence[Row], index: int) -> bool:
     """Return whether a header row has gaps that a second header row below it fills."""
-    above, below = rows[index].cells, rows[index + 1].cells if index + 1 < len(rows) else ()
+    above = rows[index].cells
+    below = rows[index + 1].cells if index + 1 < len(rows) else ()
     named = [cell for cell in below if cell]
     # a repeated « Nom » needs the row above
     disambiguates = sum(map(bool, above)) > 1 and len(set(named)) < len(named)
@@ -121,7 +122,8 @@ def _find_best_header(rows: Sequence[Row], wide: Sequence[int], filled: Sequence
     candidates: list[tuple[int, int]] = []
     fullest = 0
     for index in wide:
-        known_count, data = _count_known_headers(rows[index].cells), _count_data_cells(rows[index].cells)
+        known_count = _count_known_headers(rows[index].cells)
+        data = _count_data_cells(rows[index].cells)
         is_likely = known_count >= 2 * data if known_count >= 2 else known_count == 1 and not data
         # Below an equally full row, a few header words are more likely an address or a name.
         if is_likely and (filled[index] > fullest or (known_count >= 3 and known_count * 2 >= filled[index])):

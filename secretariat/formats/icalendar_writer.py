@@ -74,7 +74,8 @@ def build_calendar_bytes(events: Iterable[CalendarEvent], *, name: str = "") -> 
 def _build_component(event: CalendarEvent) -> Event:
     from icalendar import Event
 
-    starts, ends = event.starts_at, event.ends_at
+    starts = event.starts_at
+    ends = event.ends_at
     if ends is not None and (isinstance(starts, datetime) != isinstance(ends, datetime) or ends < starts):
         raise InvalidCalendarEventError(N_("“{title}” ends before it starts: correct its dates."), title=event.title)
     component = Event()

@@ -9,9 +9,12 @@ _SPECIAL = 0xFFFFFFFA
 _ENTRY_SIZE = 128
 _HEADER_FAT_SECTORS = 109
 _MINI_SECTOR_SIZE = 64
-_STREAM, _ROOT = 2, 5
-_DIMENSIONS, _TEXTS = 0x0200, 0x00FC
-_MAX_ROWS, _MAX_COLUMNS = 65_536, 256
+_STREAM = 2
+_ROOT = 5
+_DIMENSIONS = 0x0200
+_TEXTS = 0x00FC
+_MAX_ROWS = 65_536
+_MAX_COLUMNS = 256
 
 
 def is_safe_ole_file(data: bytes) -> bool:
@@ -31,7 +34,8 @@ def _check(data: bytes) -> bool:
     if shift not in (9, 12) or mini_shift != 6:
         return False
     size = 1 << shift
-    fat_count, first_directory = struct.unpack_from("<I", data, 44)[0], struct.unpack_from("<I", data, 48)[0]
+    fat_count = struct.unpack_from("<I", data, 44)[0]
+    first_directory = struct.unpack_from("<I", data, 48)[0]
     cutoff, first_mini, _mini_count, first_list, _list_count = struct.unpack_from("<5I", data, 56)
     if fat_count > len(data) // size + 1:
         return False
@@ -83,7 +87,8 @@ def _check(data: bytes) -> bool:
 
 
 def _has_plausible_sizes(stream: bytes) -> bool:
-    position, end = 0, len(stream)
+    position = 0
+    end = len(stream)
     while position + 4 <= end:
         record, length = struct.unpack_from("<HH", stream, position)
         if record == _DIMENSIONS and length >= 14:

@@ -172,7 +172,8 @@ class _PastedHtmlReader(HTMLParser):
             self.handle_endtag("marker")
 
     def handle_data(self, data: str) -> None:
-        element, text = self._open[-1], _UNPRINTABLE.sub("", data)
+        element = self._open[-1]
+        text = _UNPRINTABLE.sub("", data)
         if element.is_marker:
             self._marker += text
         elif not element.is_hidden:
@@ -187,7 +188,8 @@ class _PastedHtmlReader(HTMLParser):
 
     def _inherit(self, tag: str, attributes: dict[str, str], css: dict[str, str]) -> _OpenElement:
         outer = self._open[-1]
-        weight, slant = css.get("font-weight"), css.get("font-style")
+        weight = css.get("font-weight")
+        slant = css.get("font-style")
         is_bold = outer.style.is_bold or tag in ("b", "strong")
         style = MarkdownRun(
             "",
@@ -224,7 +226,8 @@ class _PastedHtmlReader(HTMLParser):
 
     def _begin_cell(self, attributes: dict[str, str]) -> None:
         """Start a cell. A merged cell keeps its text in its first position and leaves the others empty."""
-        self._row, column = max(self._row, 0), 0
+        self._row = max(self._row, 0)
+        column = 0
         while (self._row, column) in self._cells:
             column += 1
         rows, columns = (max(1, min(_MAX_SPAN, _read_number(attributes.get(key), 1))) for key in ("rowspan", "colspan"))
@@ -246,8 +249,11 @@ class _PastedHtmlReader(HTMLParser):
                 self._end_table()
 
     def _end_line(self) -> None:
-        element, runs, marker = self._open[-1], normalize_runs(self._runs), self._marker.strip()
-        self._runs, self._marker = [], ""
+        element = self._open[-1]
+        runs = normalize_runs(self._runs)
+        marker = self._marker.strip()
+        self._runs = []
+        self._marker = ""
         if not runs:
             return
         number, depth = self._item or (None, 0)
@@ -270,8 +276,11 @@ class _PastedHtmlReader(HTMLParser):
             self.parts.append((line, element.indent))
 
     def _end_table(self) -> None:
-        cells, row_count = self._cells, self._row + 1
-        self._cells, self._cell, self._row = {}, None, -1
+        cells = self._cells
+        row_count = self._row + 1
+        self._cells = {}
+        self._cell = None
+        self._row = -1
         width = max((column + 1 for _row, column in cells), default=0)
         rows = [[cells.get((row, column), _PastedCell()) for column in range(width)] for row in range(row_count)]
         if width == 1:  # a frame around text, as in e-mails, or a single cell of a spreadsheet

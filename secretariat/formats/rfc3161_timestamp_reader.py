@@ -27,11 +27,16 @@ def read_stamp(data: bytes) -> str | None:
 
 def _parse_der(data: bytes) -> list[tuple[int, bytes]]:
     """Return the consecutive (tag, value) pairs of DER data. Raises ``ValueError`` or ``IndexError``."""
-    fields, offset = [], 0
+    fields = []
+    offset = 0
     while offset < len(data):
-        tag, size, offset = data[offset], data[offset + 1], offset + 2
+        tag = data[offset]
+        size = data[offset + 1]
+        offset = offset + 2
         if size & 0x80:
-            size, offset = int.from_bytes(data[offset : offset + (size & 0x7F)]), offset + (size & 0x7F)
+            size_end = offset + (size & 0x7F)
+            size = int.from_bytes(data[offset:size_end])
+            offset = size_end
         if offset + size > len(data):
             raise ValueError("cut short")
         fields.append((tag, data[offset : offset + size]))

@@ -41,7 +41,8 @@ def read_spreadsheetml(data: bytes, sheet: str | None = None) -> tuple[list[Row]
             if event == "start":
                 if element.tag == f"{_SS}Worksheet":
                     names.append(element.get(f"{_SS}Name", ""))
-                    rows, line = [], 0
+                    rows = []
+                    line = 0
             elif element.tag == f"{_SS}Row":
                 line = _read_index(element, line + 1)
                 cells = _read_cells(element)

@@ -157,7 +157,8 @@ def stream_table(data: bytes, *, takes_cards: bool = False, **options: Any) -> I
     else:
         table = read_table(data, **options)
         yield "table", asdict(replace(table, rows=()))
-        records, pack = list(table.rows), pack_rows
+        records = list(table.rows)
+        pack = pack_rows
     for start in range(0, len(records), _BLOCK_SIZE):
         yield pack(records[start : start + _BLOCK_SIZE])
 
@@ -342,7 +343,8 @@ def _build_table(
 
 def _merge_header_rows(groups: Sequence[str], headers: Sequence[str]) -> tuple[str, ...]:
     """Prefix headers with their group: « Contact » over « Nom » gives « Contact : Nom »."""
-    merged, group = [], ""
+    merged = []
+    group = ""
     for above, below in zip_longest(groups, headers, fillvalue=""):
         group = above or (group if below else "")
         merged.append(f"{group} : {below}" if group and below and group != below else below or group)

@@ -88,7 +88,8 @@ def extract_document_pages(contents: Iterable[bytes], progress: Progress | None 
                 )
             except (WorkerDiedError, UserError):
                 process.close()
-                process, pages = None, []
+                process = None
+                pages = []
             yield pages
     finally:
         if process is not None:

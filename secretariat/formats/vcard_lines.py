@@ -37,7 +37,8 @@ def unfold_content_lines(text: str) -> Iterator[tuple[int, str]]:
         else:
             if current:
                 yield begin, current
-            current, begin = line, number
+            current = line
+            begin = number
         soft = current.endswith("=") and "QUOTED-PRINTABLE" in current.partition(":")[0].upper()
     if current:
         yield begin, current

@@ -106,7 +106,9 @@ def read_vcards(data: bytes) -> list[VCard]:
     for line, content in unfold_content_lines(text):
         mark = content.strip().upper()
         if mark == "BEGIN:VCARD":
-            properties, version, start = [], "2.1", line
+            properties = []
+            version = "2.1"
+            start = line
         elif mark == "END:VCARD":
             if properties is not None:
                 cards.append(_build_card(properties))
@@ -151,14 +153,16 @@ def _parse_property(content: str, version: str, encoding: str) -> _Property | No
     if matched is None:
         return None
     kinds: list[str] = []
-    charset, coding = "", ""
+    charset = ""
+    coding = ""
     preferred = False
     for parameter in parameters:
         key, equals, parameter_value = parameter.partition("=")
         key = key.strip().upper()
         parameter_value = parameter_value.strip().strip('"')
         if not equals:
-            key, parameter_value = ("ENCODING" if key in _CODINGS else "TYPE"), key
+            parameter_value = key
+            key = "ENCODING" if key in _CODINGS else "TYPE"
         if key == "ENCODING":
             coding = parameter_value.upper()
         elif key == "CHARSET":

@@ -121,7 +121,8 @@ def choose_worksheet(sheets: Mapping[str, tuple[Sequence[Row], int]]) -> str:
         return max(main or likely, key=_YEAR.findall)  # a sheet for each year: the latest
 
     def count_names(name: str) -> int:
-        (rows, count), index = sheets[name], layouts[name].header_index
+        rows, count = sheets[name]
+        index = layouts[name].header_index
         return count if index is not None and _NAME_HEADER.search(normalize(" ".join(rows[index].cells))) else 0
 
     return main[0] if main else max(likely, key=count_names, default="")
@@ -276,12 +277,14 @@ def _check_xlsx_used_range(archive: zipfile.ZipFile, entries: dict[str, zipfile.
         # Only a very distant last row or column justifies the slow count below.
         if (int(last[-1]) if last else 0) <= 200_000 and not re.search(rb'r="[A-Z]{3}\d', xml):
             continue
-        columns, rows = 1, 1
+        columns = 1
+        rows = 1
         for letters, row in _FILLED_CELL.findall(xml):
             number = 0
             for letter in letters:
                 number = number * 26 + letter - 64
-            columns, rows = max(columns, number), max(rows, int(row))
+            columns = max(columns, number)
+            rows = max(rows, int(row))
         if columns * rows > CELL_LIMIT:
             raise _build_used_range_error()
 

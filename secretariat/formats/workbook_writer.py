@@ -157,13 +157,17 @@ def _build_ods_cell(value: Any, style: str) -> str:
         named = f' table:style-name="{style}"' if style else ""
         return f'<table:table-cell{named} office:value-type="string">{lines}</table:table-cell>'
     if isinstance(value, datetime):
-        style, kind = "moment", f'office:value-type="date" office:date-value="{value:%Y-%m-%dT%H:%M:%S}"'
+        style = "moment"
+        kind = f'office:value-type="date" office:date-value="{value:%Y-%m-%dT%H:%M:%S}"'
     elif isinstance(value, date):
-        style, kind = "day", f'office:value-type="date" office:date-value="{value.isoformat()}"'
+        style = "day"
+        kind = f'office:value-type="date" office:date-value="{value.isoformat()}"'
     elif isinstance(value, int):
-        style, kind = "integer", f'office:value-type="float" office:value="{value}"'
+        style = "integer"
+        kind = f'office:value-type="float" office:value="{value}"'
     else:
-        style, kind = "decimal", f'office:value-type="float" office:value="{value:f}"'
+        style = "decimal"
+        kind = f'office:value-type="float" office:value="{value:f}"'
     return f'<table:table-cell table:style-name="{style}" {kind}><text:p>{text}</text:p></table:table-cell>'
 
 

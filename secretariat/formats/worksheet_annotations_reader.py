@@ -23,7 +23,8 @@ _EMPTY_FORMULA = re.compile(
 _STYLED = re.compile(rb'<c r="[A-Z]{1,3}(\d{1,7})" s="(\d+)"[^>/]*>')
 # Excludes the colours of links and of ordinary text.
 _HIGHLIGHT = re.compile(rb'<strike ?/>|<(?:color|fgColor) (?!theme="(?:1|10)"|rgb="FF(?:000000|0000FF|0563C1)")[^>]*>')
-_FONT, _FILL = re.compile(rb'fontId="(\d{1,6})"'), re.compile(rb'fillId="(\d{1,6})"')
+_FONT = re.compile(rb'fontId="(\d{1,6})"')
+_FILL = re.compile(rb'fillId="(\d{1,6})"')
 _ODS_TABLE = re.compile(rb'<table:table\b[^>]*\btable:name="([^"]*)"[^>]*>(.*?)</table:table>', re.DOTALL)
 _ODS_ROW = re.compile(rb"<table:table-row\b([^>]*)>")
 _REPEATED = re.compile(rb'number-rows-repeated="(\d+)"')

@@ -40,7 +40,10 @@ class ImportColumn:
 
     def assign(self, key: str, evidence: Evidence = Evidence.UNDERSTOOD) -> None:
         """Give the column a field of the line's own subject."""
-        self.key, self.evidence, self.qualifier, self.subject = key, evidence, frozenset(), Subject.SELF
+        self.key = key
+        self.evidence = evidence
+        self.qualifier = frozenset()
+        self.subject = Subject.SELF
 
     def fits(self, field: ImportField) -> bool:
         """Return whether the cells are plausible values of a field. An empty column fits every field."""

@@ -132,7 +132,8 @@ class HeaderVocabulary:
         """Split glued words such as « categorycode » or « borrowernotes »."""
         known = self._known_words
         for cut in range(3, len(word) - 2) if _to_singular(word) not in known else ():
-            start, end = word[:cut], word[cut:]
+            start = word[:cut]
+            end = word[cut:]
             if _to_singular(end) in known and (start in known or min(len(start), len(end)) > 4):
                 return start, end
         return (word,)

@@ -32,7 +32,8 @@ def match_columns(
 
     ``refine`` may change the guesses before each field is given to its best column.
     """
-    vocabulary, fields_by_key = get_vocabulary(fields), {field.key: field for field in fields}
+    vocabulary = get_vocabulary(fields)
+    fields_by_key = {field.key: field for field in fields}
     columns = _build_columns(headers, rows[:SAMPLE_ROW_COUNT], vocabulary)
     for column in columns:
         _guess_field(column, fields, vocabulary)
@@ -74,10 +75,8 @@ def _build_columns(
         column = ImportColumn(
             index=index, header=header, label=label, words=words, cells=cells, is_full=len(cells) == len(rows)
         )
-        column.qualifier, column.is_technical = (
-            qualifier,
-            index in labels or (len(words) < 5 and bool(words & TECHNICAL_WORDS)),
-        )
+        column.qualifier = qualifier
+        column.is_technical = index in labels or (len(words) < 5 and bool(words & TECHNICAL_WORDS))
         columns.append(column)
     return columns
 
@@ -98,12 +97,15 @@ def _guess_field(column: ImportColumn, fields: Sequence[ImportField], vocabulary
         best = HeaderReading(proven, Evidence.CELLS, 0, qualifier)
     elif readings and _is_explicit(readings[0], column) and (best is None or best.qualifier - readings[0].qualifier):
         # The cells of « Code postal » are reported one by one as invalid, rather than dropped together.
-        best, column.is_doubtful = readings[0], True
+        best = readings[0]
+        column.is_doubtful = True
     if best is None:
         column.qualifier = vocabulary.find_qualifier(column.words)
     else:
-        column.key, column.evidence = best.field.key, best.evidence
-        column.position, column.qualifier = best.position, best.qualifier
+        column.key = best.field.key
+        column.evidence = best.evidence
+        column.position = best.position
+        column.qualifier = best.qualifier
 
 
 def _is_explicit(reading: HeaderReading, column: ImportColumn) -> bool:

@@ -53,7 +53,9 @@ class MemberListRules:
     """Adjust the guesses of a table's columns in place. ``is_rate`` recognises the association's rates, if any."""
 
     def __init__(self, columns: Sequence[ImportColumn], member_kind: MemberKind, is_rate: CellTest | None) -> None:
-        self._columns, self._member_kind, self._is_rate = columns, member_kind, is_rate
+        self._columns = columns
+        self._member_kind = member_kind
+        self._is_rate = is_rate
         self._has_only_persons = member_kind is MemberKind.PERSONS
 
     def apply(self) -> None:
@@ -119,9 +121,13 @@ class MemberListRules:
             if name.index < beside_first_name[0].index:  # a firm, followed by its representative
                 name.key = "name"
         elif following and third and _holds_first_names(third) and not _holds_first_names(following):
-            name.key, following.key, third.key = "name", "last_name", "first_name"  # one line proves nothing alone
+            # one line proves nothing alone
+            name.key = "name"
+            following.key = "last_name"
+            third.key = "first_name"
         elif following and cells.are_name_halves(name.cells, following.cells):
-            name.key, following.key = "last_name", "first_name"
+            name.key = "last_name"
+            following.key = "first_name"
         else:
             name.key = "full_name" if are_people(name.cells, are_expected=True) else "name"
 
@@ -170,7 +176,8 @@ class MemberListRules:
             words = {word for word in column.words - FILLER_WORDS if word.isalpha()} - SUBJECT_BY_WORD.keys()
             is_name = words <= {"personne", "entreprise", "enfant", "si", "mineur", "name"} or are_people(column.cells)
             if is_role and is_name and (not column.cells or are_mostly(cells.is_text, column.cells)):
-                column.key, column.evidence = "full_name", Evidence.UNDERSTOOD
+                column.key = "full_name"
+                column.evidence = Evidence.UNDERSTOOD
 
     def _find_club(self) -> None:
         """Read « Club » as the member if the lines are about clubs, and not about the players of several clubs."""
@@ -211,7 +218,8 @@ class MemberListRules:
             if is_expected and len(set(column.cells)) * 3 > len(column.cells) and not are_people(column.cells):
                 column.assign("name", Evidence.UNDERSTOOD if is_of_firms and not has_own_name else Evidence.VAGUE)
                 for contact in (contact for contact in contacts if contact.subject is Subject.SELF):
-                    contact.subject, contact.qualifier = Subject.CONTACT, contact.words & _CONTACT_WORDS
+                    contact.subject = Subject.CONTACT
+                    contact.qualifier = contact.words & _CONTACT_WORDS
                 return
 
     def _pair_lone_names(self) -> None:
@@ -226,7 +234,9 @@ class MemberListRules:
             if first.qualifier and any(column.qualifier == first.qualifier for column in families):
                 continue
             if family.subject is Subject.CONTACT:
-                family.key, first.qualifier, first.subject = "last_name", family.qualifier, family.subject
+                family.key = "last_name"
+                first.qualifier = family.qualifier
+                first.subject = family.subject
             elif not self._find(*_PERSON_NAMES) or (family.subject is Subject.SELF and not self._find("name")):
                 first.assign("first_name", Evidence.VAGUE)
                 family.assign("last_name", Evidence.VAGUE)
@@ -326,7 +336,8 @@ class MemberListRules:
             elif column.is_full and all(map(str.isdecimal, column.cells)):
                 owners = set(zip(column.cells, *(name.cells for name in names if name.is_full), strict=True))
                 if len(owners) - len(set(column.cells)) > len(column.cells) * _MAX_SHARED_NUMBERS:
-                    column.key, column.is_technical = "", False
+                    column.key = ""
+                    column.is_technical = False
 
     def _number_contacts(self) -> None:
         """Make the people whom a list of organisations names its contacts, unless one of them serves many lines."""
@@ -423,7 +434,8 @@ class MemberListRules:
         """Use the address, e-mail or telephone of the invoice, a contact or the payer if the member has none."""
         for column in self._columns:
             if column.key.startswith("postal.") and not self._find(*ADDRESS_KEYS[:-1]):
-                column.key, column.subject = column.key.removeprefix("postal."), Subject.BILLING
+                column.key = column.key.removeprefix("postal.")
+                column.subject = Subject.BILLING
         for keys in (ADDRESS_KEYS, ("email",), _PHONES, ("number",), ("kind",)):
             for subject in (Subject.BILLING, Subject.CONTACT, Subject.PAYER):
                 if any(column.cells and column.key != "country" for column in self._find(*keys)):

@@ -49,7 +49,8 @@ class ColumnProposal(NamedTuple):
         Raises ``UnclearColumnsError`` unless there is a column for one key of each ``needed`` group, or if the column
         of a key in ``sure`` is only a guess.
         """
-        keys, labels = [match.key for match in self.matches], {field.key: field.label for field in self.fields}
+        keys = [match.key for match in self.matches]
+        labels = {field.key: field.label for field in self.fields}
         columns = ", ".join(filter(None, self.headers[:12])) or f"1–{len(keys)}"
         for header, match in zip(self.headers, self.matches, strict=True):
             if match.key in sure and not match.is_sure:
@@ -85,7 +86,8 @@ def propose_columns(
     refine: Callable[[list[ImportColumn]], None] | None = None,
 ) -> ColumnProposal:
     """Match the columns of a table. ``hints`` are fields that ``refine`` looks at, but that are not imported."""
-    sample, offered = rows[:SAMPLE_ROW_COUNT], {field.key for field in fields}
+    sample = rows[:SAMPLE_ROW_COUNT]
+    offered = {field.key for field in fields}
     marked = [_REVERSING_MARKS.sub(" qualified ", header) for header in headers]
     matches = match_columns(marked, sample, (*fields, *hints), refine)
     return ColumnProposal(

@@ -95,7 +95,8 @@ def parse_value_answers(questions: Sequence[ValueQuestion], options: Iterable[st
     Raises a ``UserError`` that lists the questions left.
     """
     keys = {normalize_value(value): key for value, _sign, key in (option.rpartition("=") for option in options)}
-    answers, unanswered = {}, []
+    answers = {}
+    unanswered = []
     for question in questions:
         numbered = f"{question.column + 1}:{question.value}"
         key = keys.get(normalize_value(numbered)) or keys.get(normalize_value(question.value), "")

@@ -20,9 +20,13 @@ SEND_MAIL_URL = "https://graph.microsoft.com/v1.0/me/sendMail"
 """A constant, never a setting: a shared association file must not decide where tokens go."""
 INTERVAL_S = 2.0
 """Pause after each message, because Exchange Online takes at most 30 a minute."""
-_DEFAULT_RETRY_S, _OUTAGE_RETRY_S, _QUOTA_RETRY_S, _MAX_RETRY_S = 60, 900, 3_600, 86_400
+_DEFAULT_RETRY_S = 60
+_OUTAGE_RETRY_S = 900
+_QUOTA_RETRY_S = 3_600
+_MAX_RETRY_S = 86_400
 _MAX_BLOCKING_WAIT_S = 5
-_MAX_UNCERTAIN_IN_A_ROW, _MAX_THROTTLED_IN_A_ROW = 2, 5
+_MAX_UNCERTAIN_IN_A_ROW = 2
+_MAX_THROTTLED_IN_A_ROW = 5
 _DAILY_LIMIT_CODES = ("ErrorExceededMessageLimit", "ErrorSubmissionQuotaExceeded")
 _MESSAGE_STATUSES = {"ErrorInvalidRecipients": BAD_ADDRESS_REPLY, "ErrorMessageSizeExceeded": TOO_LARGE_REPLY}
 """By Graph error code, the SMTP status that means the same; the outbox reads replies in that form."""
@@ -39,7 +43,8 @@ class GraphConnection:
     """
 
     def __init__(self, address: str, sign_in: MicrosoftSignIn) -> None:
-        self._address, self._sign_in = address.lower(), sign_in
+        self._address = address.lower()
+        self._sign_in = sign_in
         self._uncertain_count = self._throttled_count = 0
         self._token = ""
 

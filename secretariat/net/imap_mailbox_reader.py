@@ -31,7 +31,9 @@ class ImapMailbox:
     validity = 0
 
     def __init__(self, host: str, *, username: str, password: str) -> None:
-        self._host, self._username, self._password = host, encode_domain(username), password
+        self._host = host
+        self._username = encode_domain(username)
+        self._password = password
         self._imap: IMAP4 | None = None
         self.is_aborted = False
 
@@ -39,7 +41,8 @@ class ImapMailbox:
         return self
 
     def __exit__(self, *_error: object) -> None:
-        imap, self._imap = self._imap, None
+        imap = self._imap
+        self._imap = None
         if imap is not None:
             with suppress(IMAP4.error, OSError):
                 imap.logout()

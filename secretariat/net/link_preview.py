@@ -27,7 +27,8 @@ def fetch_page_text(address: str) -> tuple[str, str]:
     try:
         request = Request(address, headers=_BROWSER_HEADERS)
         with urlopen(request, timeout=_TIMEOUT_S, context=create_tls_context()) as response:
-            charset, content = response.headers.get_content_charset("utf-8"), response.read(_MAX_BYTES)
+            charset = response.headers.get_content_charset("utf-8")
+            content = response.read(_MAX_BYTES)
     except (OSError, ValueError, HTTPException):
         return "", ""
     with suppress(WorkerDiedError):

@@ -95,14 +95,18 @@ class WebServer(socketserver.ThreadingTCPServer):
     ) -> None:
         socketserver.BaseServer.__init__(self, (host, port), socketserver.BaseRequestHandler)
         self.socket = _create_server_socket(host, port, limits.connections)
-        self._page, self._exchange, self._is_over, self._limits = page, exchange, is_over, limits
+        self._page = page
+        self._exchange = exchange
+        self._is_over = is_over
+        self._limits = limits
         self._secret = secrets.token_urlsafe(SECRET_BYTES)
         self._host = f"{host}:{self.socket.getsockname()[1]}"
         self.link = f"http://{self._host}/{self._secret}/"
         self._served: dict[socket.socket, str] = {}
         # connections that have not sent the secret yet, oldest first
         self._unauthenticated: dict[socket.socket, None] = {}
-        self._lock, self._closing = threading.Lock(), threading.Event()
+        self._lock = threading.Lock()
+        self._closing = threading.Event()
         self._thread = threading.Thread(target=self._listen, name="web", daemon=True)
         self._thread.start()
 
@@ -141,7 +145,8 @@ class WebServer(socketserver.ThreadingTCPServer):
                 del self._unauthenticated[oldest], self._served[oldest]
                 with suppress(OSError):
                     oldest.shutdown(socket.SHUT_RDWR)
-            self._served[request], self._unauthenticated[request] = address, None
+            self._served[request] = address
+            self._unauthenticated[request] = None
         return True
 
     def close_request(self, request: Any) -> None:
@@ -196,7 +201,8 @@ class _Request(BaseHTTPRequestHandler):
     """Parse the head of one request with the standard library, within the limits, sending nothing."""
 
     def __init__(self, connection: socket.socket, incoming: _LimitedRequestStream) -> None:
-        self.request, self._incoming = connection, incoming
+        self.request = connection
+        self._incoming = incoming
         self.rfile = io.BufferedReader(self._incoming)
         self.raw_requestline = self.rfile.readline()
         # HTTP/0.9 has no headers, and recent Pythons give it a plain dict in their place.
@@ -220,7 +226,9 @@ class _LimitedRequestStream(io.RawIOBase):
     """Read a request under one overall deadline, so that a slow client cannot hold a connection."""
 
     def __init__(self, connection: socket.socket, limits: HttpLimits, *, is_cut: Callable[[], bool]) -> None:
-        self._connection, self.allowed, self._is_cut = connection, limits.head, is_cut
+        self._connection = connection
+        self.allowed = limits.head
+        self._is_cut = is_cut
         # poll, because shutdown does not wake a blocked read on every system
         connection.settimeout(_POLL_INTERVAL_S)
         self._deadline = monotonic() + limits.seconds

@@ -25,7 +25,8 @@ from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault
 
 AUTHORITY = "https://login.microsoftonline.com/common"
 """A constant, never a setting: a shared association file must not decide where a user signs in."""
-_SEND_SCOPE, _SEND_AS_SCOPE = "https://graph.microsoft.com/Mail.Send", "https://graph.microsoft.com/Mail.Send.Shared"
+_SEND_SCOPE = "https://graph.microsoft.com/Mail.Send"
+_SEND_AS_SCOPE = "https://graph.microsoft.com/Mail.Send.Shared"
 _PERSONAL_TENANT = "9188040d-6c67-4c5b-b112-36a304b66dad"  # holds every personal Microsoft account
 _TEMPORARY_ERRORS = ("temporarily_unavailable", "server_error")
 _BROWSER_TIMEOUT_S = 600
@@ -47,7 +48,8 @@ class MicrosoftSignIn:
     """
 
     def __init__(self, address: str, client_id: str, *, is_personal: bool) -> None:
-        self._address, self._client_id = address, client_id
+        self._address = address
+        self._client_id = client_id
         # Only work accounts can be allowed to send from a shared mailbox.
         self._scopes = [_SEND_SCOPE] if is_personal else [_SEND_SCOPE, _SEND_AS_SCOPE]
         name = sha256(f"{client_id} {address.lower()}".encode()).hexdigest()[:32]

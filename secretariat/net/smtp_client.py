@@ -51,7 +51,8 @@ class MailConnectionError(Exception):
 
     def __init__(self, fault: MailConnectionFault, reply: str = "") -> None:
         super().__init__(fault.value, reply)
-        self.fault, self.reply = fault, reply
+        self.fault = fault
+        self.reply = reply
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,8 +74,11 @@ class SmtpConnection:
 
     def __init__(self, host: str, port: int, *, is_wrapped: bool, username: str, password: str) -> None:
         """Store the settings; ``is_wrapped`` selects implicit TLS instead of STARTTLS."""
-        self._host, self._port, self._is_wrapped = host, port, is_wrapped
-        self._username, self._password = encode_domain(username), password
+        self._host = host
+        self._port = port
+        self._is_wrapped = is_wrapped
+        self._username = encode_domain(username)
+        self._password = password
         self._smtp: smtplib.SMTP | None = None
 
     def __enter__(self) -> Self:
@@ -85,7 +89,8 @@ class SmtpConnection:
 
     def close(self) -> None:
         """Send QUIT and close the connection, even if the server does not answer."""
-        smtp, self._smtp = self._smtp, None
+        smtp = self._smtp
+        self._smtp = None
         if smtp is not None:
             with suppress(smtplib.SMTPException, OSError):
                 smtp.quit()
@@ -127,7 +132,8 @@ class SmtpConnection:
         """Authenticate; the password may contain accents. Raises ``MailConnectionError``."""
         assert self._smtp is not None
         offered = self._smtp.esmtp_features.get("auth", "").upper().split()
-        user, password = self._username.encode(), self._password.encode()
+        user = self._username.encode()
+        password = self._password.encode()
         try:
             if "PLAIN" in offered:
                 code, response = self._smtp.docmd("AUTH PLAIN", _encode_base64(b"\0" + user + b"\0" + password))

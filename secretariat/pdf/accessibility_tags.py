@@ -12,11 +12,20 @@ from typing import NamedTuple
 
 from secretariat.pdf.styles import MM
 
-P, H1, H2, H3 = "P", "H1", "H2", "H3"
+P = "P"
+H1 = "H1"
+H2 = "H2"
+H3 = "H3"
 BULLETS = "L/A<</O/List/ListNumbering/Disc>>"
 PLAIN_LIST = "L/A<</O/List/ListNumbering/None>>"
-LIST, ITEM, LABEL, BODY = "L", "LI", "Lbl", "LBody"
-TABLE, ROW, HEADING, CELL = "Table", "TR", "TH", "TD"
+LIST = "L"
+ITEM = "LI"
+LABEL = "Lbl"
+BODY = "LBody"
+TABLE = "Table"
+ROW = "TR"
+HEADING = "TH"
+CELL = "TD"
 UP = ""
 """In a mark's ``begins``, closes the element that was just opened."""
 _ATTRIBUTES = {LIST: "/A<</O/List/ListNumbering/Decimal>>", HEADING: "/A<</O/Table/Scope/Column>>"}
@@ -70,14 +79,19 @@ class StructureMark(_Mark):
 
 PARAGRAPH = StructureMark(0, (P,))
 # Labelled list items: the first, the following ones, the body beside the label, and a paragraph below it.
-FIRST_ITEM, NEXT_ITEM = StructureMark(0, (LIST, ITEM, LABEL)), StructureMark(1, (ITEM, LABEL))
-ITEM_BODY, ITEM_PARAGRAPH = StructureMark(2, (BODY,)), StructureMark(3, (P,))
+FIRST_ITEM = StructureMark(0, (LIST, ITEM, LABEL))
+NEXT_ITEM = StructureMark(1, (ITEM, LABEL))
+ITEM_BODY = StructureMark(2, (BODY,))
+ITEM_PARAGRAPH = StructureMark(3, (P,))
 # Items without labels.
-FIRST_CHOICE, NEXT_CHOICE = StructureMark(0, (PLAIN_LIST, ITEM, BODY)), StructureMark(1, (ITEM, BODY))
+FIRST_CHOICE = StructureMark(0, (PLAIN_LIST, ITEM, BODY))
+NEXT_CHOICE = StructureMark(1, (ITEM, BODY))
 # (first cell of a row, following cells), for the header row that opens the table and for data rows.
 HEADINGS = StructureMark(0, (TABLE, ROW, HEADING)), StructureMark(2, (HEADING,))
 CELLS = StructureMark(1, (ROW, CELL)), StructureMark(2, (CELL,))
-TITLE, CHAPTER, PART = StructureMark(0, (H1,)), StructureMark(0, (H2,)), StructureMark(0, (H3,))
+TITLE = StructureMark(0, (H1,))
+CHAPTER = StructureMark(0, (H2,))
+PART = StructureMark(0, (H3,))
 
 
 CONTINUE_PARAGRAPH = StructureMark(0, ())
@@ -206,7 +220,10 @@ class SectionTemplate:
         return f"<<{type_entries}/P {parent_ref}{page_entry}/K {children}>>"
 
 
-PAGES, STRUCTURE, DOCUMENT, RESOURCES = 2, 3, 4, 5
+PAGES = 2
+STRUCTURE = 3
+DOCUMENT = 4
+RESOURCES = 5
 """Fixed numbers of the objects that all pages and elements refer to."""
 
 
@@ -260,7 +277,8 @@ def format_pdf_string(text: str) -> str:
 def _build_tree(pages: Sequence[PageShape]) -> tuple[list[_StructureElement], list[list[_StructureElement]]]:
     """Return the elements, parents first, and for each page the parent of each marked-content sequence."""
     root = _StructureElement("Sect")
-    elements, parents = [root], []
+    elements = [root]
+    parents = []
     stack = [root]
     for page, shape in enumerate(pages):
         page_parents: list[_StructureElement] = []

@@ -28,7 +28,8 @@ from secretariat.pdf.text_wrapping import TextLine, fit_line, fit_lines
 from secretariat.pdf.writer import PdfWriter, create_pdf
 
 ROW_HEIGHT = 16.0
-MAX_SIGNING_COLUMNS, _COLUMNS_PER_SPLIT_SHEET = 5, 4
+MAX_SIGNING_COLUMNS = 5
+_COLUMNS_PER_SPLIT_SHEET = 4
 _NAME_X = 36.0
 _VOTES_X = 117.0
 _SIGNATURE_X = 130.0
@@ -103,10 +104,8 @@ def write_attendance_sheet(
 
 def _write(pdf: PdfWriter, sheet: AttendanceSheetContent, progress: Progress | None) -> int:
     lefts = _compute_signature_lefts(len(sheet.signing))
-    rows, spare = (
-        [_build_row(row, lefts) for row in sheet.rows],
-        _build_row(AttendanceSheetRow(number="", name=""), lefts),
-    )
+    rows = [_build_row(row, lefts) for row in sheet.rows]
+    spare = _build_row(AttendanceSheetRow(number="", name=""), lefts)
     leader = [_build_row(AttendanceSheetRow(number="", name=sheet.leader), lefts)] if sheet.leader else []
     ending = _build_totals(sheet.totals)
     if sheet.certification:

@@ -157,7 +157,8 @@ def paginate(blocks: Sequence[Block], *, first_top: float, next_top: float, bott
     pages: list[list[BlockSlice]] = [[]]
     top = first_top
     for block_index, block in enumerate(blocks):
-        strip_index, strips = 0, block.strips
+        strip_index = 0
+        strips = block.strips
         while strip_index < len(strips):
             strip = strips[strip_index]
             page = pages[-1]
@@ -186,7 +187,8 @@ def paginate(blocks: Sequence[Block], *, first_top: float, next_top: float, bott
 
 def _measure_kept_together(blocks: Sequence[Block], block_index: int, strip_index: int) -> float:
     """Return the height of a strip plus the following strips and gaps that must stay on its page."""
-    total, is_kept = 0.0, False
+    total = 0.0
+    is_kept = False
     while block_index < len(blocks):
         strips = blocks[block_index].strips
         while strip_index < len(strips):
@@ -196,7 +198,8 @@ def _measure_kept_together(blocks: Sequence[Block], block_index: int, strip_inde
             elif not (is_kept and strips[strip_index].is_gap):
                 return total
             strip_index += 1
-        block_index, strip_index = block_index + 1, 0
+        block_index = block_index + 1
+        strip_index = 0
         if block_index < len(blocks) and (header := blocks[block_index].header):
             total += header.height
     return total

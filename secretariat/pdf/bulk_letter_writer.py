@@ -211,7 +211,8 @@ class LetterPageWriter:
 
     def _build_blocks(self, letter: Letter) -> list[_CachedBlock]:
         """Return the blocks of the title, the body, the signatures and the reply coupons."""
-        accent, body = self._head.accent, [part for part in letter.parts if not isinstance(part, ReplyCoupon)]
+        accent = self._head.accent
+        body = [part for part in letter.parts if not isinstance(part, ReplyCoupon)]
         return [
             self._get_cached_block(build_title_block, letter.subject, letter.subtitle),
             *(

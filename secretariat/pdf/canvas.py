@@ -88,7 +88,8 @@ class PdfCanvas:
             if self._is_brief and mark is not TITLE and isinstance(mark.begins[-1], str):
                 if self._is_plain:
                     return
-                self._is_plain, mark = True, CONTINUE_PARAGRAPH
+                self._is_plain = True
+                mark = CONTINUE_PARAGRAPH
             else:
                 self._is_plain = False
             if self._open:
@@ -102,7 +103,8 @@ class PdfCanvas:
 
         ``kind`` is ``HEADER_ARTIFACT``, ``FOOTER_ARTIFACT`` or ``ARTIFACT``.
         """
-        outer, self._aside = self._aside, self._aside or kind
+        outer = self._aside
+        self._aside = self._aside or kind
         self._close()
         yield
         self._close()
@@ -235,8 +237,10 @@ class PdfCanvas:
     ) -> None:
         """Draw a rectangle from its top left corner, with corners rounded by ``radius`` mm."""
         self._begin_artifact()
-        left, right = x * MM, (x + wide) * MM
-        top, bottom = (self.height - y) * MM, (self.height - y - high) * MM
+        left = x * MM
+        right = (x + wide) * MM
+        top = (self.height - y) * MM
+        bottom = (self.height - y - high) * MM
         paint = {(True, True): "B", (True, False): "f", (False, True): "S"}[bool(fill), bool(stroke)]
         style = (f"{format_pdf_colour(fill)} rg " if fill else "") + (
             f"{format_pdf_colour(stroke)} RG {weight:g} w " if stroke else ""
@@ -249,13 +253,15 @@ class PdfCanvas:
 
     def add_link(self, x: float, y: float, wide: float, high: float, target: str) -> None:
         """Make this rectangle a link to ``target``, and tag the text drawn next as that link."""
-        left, bottom = x * MM, (self.height - y - high) * MM
+        left = x * MM
+        bottom = (self.height - y - high) * MM
         address = target.replace("\\", "%5C").replace("(", "%28").replace(")", "%29")
         self.tag(StructureMark(0, (P, LinkTag(address, (left, bottom, left + wide * MM, bottom + high * MM)))))
 
     def draw_link(self, x: float, y: float, line: TextLine, address: str, *, size: float) -> None:
         """Draw underlined spans as a link inside the current element. ``address`` is percent-encoded."""
-        left, bottom = x * MM, (self.height - y) * MM - size * 0.25
+        left = x * MM
+        bottom = (self.height - y) * MM - size * 0.25
         right = left + sum(measure_text(text, face, size) for face, text in line)
         self.tag(StructureMark(-1, (LinkTag(address, (left, bottom, right, bottom + size * 1.2)),)))
         self.draw_spans(x, y, line, size=size, fill=ACCENT)

@@ -189,7 +189,9 @@ class ParticipationPages:
 
     def _paginate_candidacy(self) -> list[list[Strip]]:
         """Return the strips on advance voting and candidacies, page by page. The first page may have none."""
-        content, spacing, strips = self._content, self._spacing, list[Strip]()
+        content = self._content
+        spacing = self._spacing
+        strips = list[Strip]()
         for title, texts in (
             (content.advance_title, content.advance_text),
             (content.candidacy_title, content.candidacy_text),
@@ -222,7 +224,9 @@ class ParticipationPages:
 
     def _build_steps(self, has_code: bool) -> tuple[_DrawStep, ...]:
         """Return the upper section in reading order: shared drawings, with the personal code lines between them."""
-        canvas, content, spacing = self._pdf.new_canvas(), self._content, self._spacing
+        canvas = self._pdf.new_canvas()
+        content = self._content
+        spacing = self._spacing
         if self._head.is_demonstration:
             draw_demonstration_tag(canvas, x=RIGHT, y=11.0, size=8.5, align="right")
         canvas.tag(CHAPTER)

@@ -86,10 +86,13 @@ class DocxLayout:
         self._set_properties(head, title)
         self._bullets = self._define_list(BULLET)
         section = self.file.sections[0]
-        section.page_width, section.page_height = Mm(PAGE_WIDTH), Mm(PAGE_HEIGHT)
+        section.page_width = Mm(PAGE_WIDTH)
+        section.page_height = Mm(PAGE_HEIGHT)
         section.left_margin = section.right_margin = Mm(MARGIN)
-        section.top_margin, section.bottom_margin = Mm(24), Mm(22)
-        section.header_distance, section.footer_distance = Mm(13), Mm(5 if mark else 8)
+        section.top_margin = Mm(24)
+        section.bottom_margin = Mm(22)
+        section.header_distance = Mm(13)
+        section.footer_distance = Mm(5 if mark else 8)
         section.different_first_page_header_footer = True
         _add_letterhead(section.first_page_header, head)
         running_head = section.header.paragraphs[0]
@@ -108,7 +111,8 @@ class DocxLayout:
 
     def add_markdown(self, text: str, images: Mapping[str, bytes]) -> None:
         """Add Markdown text. A time that the PDF prints in the margin starts its paragraph."""
-        hour, self._lists = "", {}
+        hour = ""
+        self._lists = {}
         for part in parse_markdown(text):
             if isinstance(part, MarkdownTable) or part.number is None:
                 self._lists = {}
@@ -137,7 +141,8 @@ class DocxLayout:
         for row, texts in zip(_add_grid(self.file, len(rows), widths).rows, rows, strict=True):
             for cell, text in zip(row.cells, texts, strict=False):
                 paragraph = cell.paragraphs[0]
-                paragraph._p.style, paragraph.paragraph_format.space_after = text_style, Mm(0.4)
+                paragraph._p.style = text_style
+                paragraph.paragraph_format.space_after = Mm(0.4)
                 for line in parse_markdown(text):
                     if isinstance(line, MarkdownLine):
                         _add_runs(paragraph, line.runs)
@@ -172,16 +177,22 @@ class DocxLayout:
             language.set(qn("w:val"), "fr-FR")
         styles.add_style("Table Text", WD_STYLE_TYPE.PARAGRAPH, builtin=False).base_style = styles["Normal"]
         link = styles.add_style("Hyperlink", WD_STYLE_TYPE.CHARACTER, builtin=True).font
-        link.color.rgb, link.underline = _to_rgb(ACCENT), True
+        link.color.rgb = _to_rgb(ACCENT)
+        link.underline = True
         for name, (size, is_bold, colour, pitch, before) in _STYLES.items():
             style = styles[name]
             for unwanted in style.element.xpath("w:rPr | w:pPr/*[not(self::w:outlineLvl or self::w:numPr)]"):
                 unwanted.getparent().remove(unwanted)
-            style.font.size, style.font.bold, style.font.color.rgb = Pt(size), is_bold, _to_rgb(colour)
+            style.font.size = Pt(size)
+            style.font.bold = is_bold
+            style.font.color.rgb = _to_rgb(colour)
             layout = style.paragraph_format
-            layout.space_before, layout.space_after, layout.line_spacing = Mm(before), Mm(0), Mm(pitch)
+            layout.space_before = Mm(before)
+            layout.space_after = Mm(0)
+            layout.line_spacing = Mm(pitch)
             layout.line_spacing_rule = WD_LINE_SPACING.AT_LEAST
-            layout.keep_with_next, layout.widow_control = is_bold, True
+            layout.keep_with_next = is_bold
+            layout.widow_control = True
             if name in ("Header", "Footer"):
                 layout.tab_stops.add_tab_stop(Mm(TEXT_WIDTH), WD_TAB_ALIGNMENT.RIGHT)
 
@@ -189,7 +200,8 @@ class DocxLayout:
         """Replace what the library's template says about itself."""
         properties = self.file.core_properties
         properties.title, properties.author = (_NOT_XML.sub("", text)[:255] for text in (title, head.name))
-        properties.comments, properties.language = "", "fr-FR"
+        properties.comments = ""
+        properties.language = "fr-FR"
         properties.created = properties.modified = datetime.now(UTC)
         relations = self.file.part.package.rels
         for key in [key for key, relation in relations.items() if relation.reltype == RELATIONSHIP_TYPE.THUMBNAIL]:
@@ -226,12 +238,14 @@ class DocxLayout:
         self._lists[depth] = (identifier, line.number and line.number + 1)
         paragraph = self.file.add_paragraph(style="List Number" if line.number else "List Bullet")
         numbering = paragraph._p.get_or_add_pPr().get_or_add_numPr()
-        numbering.get_or_add_ilvl().val, numbering.get_or_add_numId().val = depth, identifier
+        numbering.get_or_add_ilvl().val = depth
+        numbering.get_or_add_numId().val = identifier
         return paragraph
 
     def _add_figure(self, content: bytes, caption: str) -> None:
         paragraph = self.file.add_paragraph(style="Body Text")
-        paragraph.alignment, paragraph.paragraph_format.keep_with_next = WD_ALIGN_PARAGRAPH.CENTER, bool(caption)
+        paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
+        paragraph.paragraph_format.keep_with_next = bool(caption)
         _add_picture(paragraph, content, TEXT_WIDTH, MAX_PICTURE_HEIGHT, caption)
         if caption:
             paragraph = self.file.add_paragraph(style="Caption")
@@ -283,7 +297,8 @@ def _add_text(paragraph: Paragraph, text: str, *, is_bold: bool = False, size: f
 
 def _add_runs(paragraph: Any, runs: Runs, colour: str = "") -> None:
     for link, group in groupby(runs, key=lambda run: run.link):
-        linked, parent = tuple(group), paragraph._p
+        linked = tuple(group)
+        parent = paragraph._p
         if link:
             parent = _parse("<w:hyperlink/>")
             parent.set(qn("r:id"), paragraph.part.relate_to(link, RELATIONSHIP_TYPE.HYPERLINK, is_external=True))
@@ -303,7 +318,8 @@ def _add_picture(paragraph: Any, content: bytes, max_width: float, max_height: f
     """Add a picture as large as fits a box in mm, and return its width."""
     with Image.open(io.BytesIO(content), formats=("PNG", "JPEG")) as picture:
         width = min(max_width, max_height * picture.width / picture.height)
-        height, file = width * picture.height / picture.width, io.BytesIO(content)
+        height = width * picture.height / picture.width
+        file = io.BytesIO(content)
         if picture.format == "JPEG" and content[6:10] != b"JFIF":  # python-docx misreads other kinds of JPEG
             file = io.BytesIO()
             picture.convert("RGB").save(file, "JPEG", quality=90)
@@ -355,7 +371,8 @@ def _add_rule(paragraph: Any, side: str) -> None:
 def _add_letterhead(header: Any, head: Letterhead) -> None:
     table = _add_grid(header, 1, (_EMBLEM_SIDE, TEXT_WIDTH - _EMBLEM_SIDE))
     emblem, names = table.rows[0].cells
-    width, paragraph = _EMBLEM_SIDE, emblem.paragraphs[0]
+    width = _EMBLEM_SIDE
+    paragraph = emblem.paragraphs[0]
     if head.logo:
         alternative = _("Logo of {name}", name=head.name)
         width = _add_picture(paragraph, head.logo, _EMBLEM_SIDE * MAX_LOGO_ASPECT_RATIO, _EMBLEM_SIDE, alternative)
@@ -365,7 +382,8 @@ def _add_letterhead(header: Any, head: Letterhead) -> None:
         paragraph.paragraph_format.space_before = paragraph.paragraph_format.space_after = Mm(1.8)
         _add_text(paragraph, initials(head.name), is_bold=True, size=14.0, colour=WHITE)
     _set_widths(table, (width, TEXT_WIDTH - width))
-    name, details = names.paragraphs[0], names.add_paragraph(style="Header")
+    name = names.paragraphs[0]
+    details = names.add_paragraph(style="Header")
     name.paragraph_format.left_indent = details.paragraph_format.left_indent = Mm(3.5)
     name.paragraph_format.space_before = Mm(0.8)
     name.paragraph_format.tab_stops.add_tab_stop(Mm(TEXT_WIDTH - width), WD_TAB_ALIGNMENT.RIGHT)

@@ -147,7 +147,8 @@ def _read_glyph_extent(name: str, character: str) -> tuple[int, int]:
     """Return a glyph's (lowest, highest) point in thousandths of the size, from the ``glyf`` table."""
     face = load_pdf_font(name).face
     glyph = face.charToGlyph[ord(_replace_missing_glyph(character, name))]
-    start, end = face.glyphPos[glyph], face.glyphPos[glyph + 1]
+    start = face.glyphPos[glyph]
+    end = face.glyphPos[glyph + 1]
     if start == end:
         return 0, 0
     offset = face.get_table_pos("glyf")[0] + start

@@ -28,7 +28,8 @@ def redraw_image_in_sandbox(content: bytes) -> Iterator[bytes]:
         if picture.width * picture.height > MAX_IMAGE_PIXELS:
             raise ValueError("too large")
         picture.load()
-        kind, buffer = picture.format, io.BytesIO()
+        kind = picture.format
+        buffer = io.BytesIO()
         ImageOps.exif_transpose(picture).save(buffer, kind, quality=95)
     yield buffer.getvalue()
 

@@ -215,7 +215,8 @@ def _lay_out_payment_details(part: PaymentInstructions) -> list[Strip]:
 def _lay_out_news(part: LetterNews) -> list[Strip]:
     """Lay out news items after their dates, with the QR code to the right of the first."""
     days = [measure_text(entry.day, Face.REGULAR, 9.7) / MM for entry in part.items if entry.day]
-    left, right = MARGIN + (max(days) + 4.0 if days else 0.0), RIGHT - (_CODE_COLUMN_WIDTH if part.code else 0.0)
+    left = MARGIN + (max(days) + 4.0 if days else 0.0)
+    right = RIGHT - (_CODE_COLUMN_WIDTH if part.code else 0.0)
     strips: list[Strip] = []
     for item in part.items:
         text = " · ".join(label for label, _address in item.pieces)
@@ -240,7 +241,8 @@ def _lay_out_news(part: LetterNews) -> list[Strip]:
 
 def _draw_code(text: str, alternative: str, above: float, canvas: PdfCanvas, top: float) -> None:
     """Draw a QR code beside the preceding lines, on the white background that scanners need."""
-    x, y = RIGHT - 4.0 - _CODE_SIDE, top - above + max(0.6, (above - _CODE_SIDE) / 2)
+    x = RIGHT - 4.0 - _CODE_SIDE
+    y = top - above + max(0.6, (above - _CODE_SIDE) / 2)
     canvas.draw_rect(x - 2.0, y - 2.0, _CODE_SIDE + 4.0, _CODE_SIDE + 4.0, fill=WHITE)
     canvas.tag(picture_mark(alternative, x, canvas.height - y - _CODE_SIDE, _CODE_SIDE))
     canvas.add_operators(qr_code(text).operators(x, y, _CODE_SIDE, canvas.height), is_read=True)

@@ -95,7 +95,9 @@ def _render_text_table(part: LetterTable) -> str:
     rows = [part.titles, *part.rows, *((part.total,) if part.total else ())]
     widths = [max(len(row[rank]) for row in rows) for rank in range(len(part.titles))]
     if widths[0] > (available := _WRAP_WIDTH - sum(widths[1:]) - 2 * len(widths)) > _WRAP_WIDTH // 2:
-        widths[0], wrap, nothing = available, TextWrapper(available).wrap, ("",) * (len(widths) - 1)
+        widths[0] = available
+        wrap = TextWrapper(available).wrap
+        nothing = ("",) * (len(widths) - 1)
         cut = [(wrap(row[0]) or [""], row[1:]) for row in rows]
         rows = [
             (line, *(rest if line_number == len(lines) else nothing))

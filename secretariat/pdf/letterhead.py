@@ -133,7 +133,8 @@ def draw_footer(canvas: PdfCanvas, head: Letterhead, page: int, page_count: int,
             fitted = fit_line(mark, Face.REGULAR, (6.5, 6.0, 5.5), canvas.width - 2 * MARGIN)
             baseline = canvas.height - FOOTER_HEIGHT + 12.5
             canvas.draw_spans(MARGIN, baseline, fitted.lines[0], size=fitted.size, scale=fitted.scale, fill=INK_SOFT)
-        right, rule_y = canvas.width - MARGIN, canvas.height - FOOTER_HEIGHT
+        right = canvas.width - MARGIN
+        rule_y = canvas.height - FOOTER_HEIGHT
         canvas.draw_rule(MARGIN, rule_y, right, rule_y, stroke=HAIRLINE, weight=0.5)
         demonstration = _("Demonstration: not a real document") if head.is_demonstration else ""
         reserved_widths = (28.0, measure_text(demonstration, Face.SEMIBOLD, 6.5) / MM + 4.0 if demonstration else 0.0)

@@ -32,7 +32,8 @@ MAX_PICTURE_HEIGHT = 70.0  # mm
 _INDENT = 6.0
 _MARKER_GAP = 5.2
 _SHORT_TABLE = 45.0  # mm; a table up to this height stays on one page
-_HOUR_SIZE, _HOUR_GAP = 8.0, 2.5
+_HOUR_SIZE = 8.0
+_HOUR_GAP = 2.5
 MARGIN_TIME_PATTERN = re.compile(r"\[(\d{1,2}(?::\d\d|\sh(?:\s\d\d)?))\]")
 """Matches a paragraph like « [19 h 12] », printed in the next line's margin. Typed brackets are escaped."""
 
@@ -52,7 +53,8 @@ class _MarkdownLayout:
     """Collect the strips of a Markdown tree. A table gets its own block so that its header can repeat."""
 
     def __init__(self, pdf: PdfWriter | None, images: Mapping[str, bytes]) -> None:
-        self._pdf, self._images = pdf, images
+        self._pdf = pdf
+        self._images = images
         self.blocks: list[Block] = []
         self._strips: list[Strip] = []
         # The number of open structure elements around the next one, and those to open with it.
@@ -136,9 +138,11 @@ class _MarkdownLayout:
         digits = len(str(max(numbers, default=1)))
         indent = _INDENT + (digits - 1) * measure_text("0", Face.REGULAR, BODY_SIZE) / MM
         for rank, item in enumerate(node.children):
-            self._depth, self._pending = outer_depth + 2, (BODY,)
+            self._depth = outer_depth + 2
+            self._pending = (BODY,)
             marker = f"{numbers[rank]}." if numbers else "•"
-            before, block_count = len(self._strips), len(self.blocks)
+            before = len(self._strips)
+            block_count = len(self.blocks)
             # The marker is placed before the rest is laid out, because a table closes the current block.
             for child in item.children[:1]:
                 self._add_node(child, left + indent)
@@ -155,8 +159,10 @@ class _MarkdownLayout:
             for child in item.children[1:]:
                 self._add_node(child, left + indent)
             if len(self.blocks) > block_count:  # a table has ended the tagged list, so the next item starts another
-                outer_depth, begins = 0, StructureMark(0, (kind, ITEM, LABEL))
-        self._depth, self._pending = outer_depth, ()
+                outer_depth = 0
+                begins = StructureMark(0, (kind, ITEM, LABEL))
+        self._depth = outer_depth
+        self._pending = ()
 
     def _add_table(self, node: SyntaxTreeNode, left: float) -> None:
         rows = [list(row.children) for part in node.children for row in part.children]
@@ -188,7 +194,9 @@ class _MarkdownLayout:
         else:
             self.blocks.append(Block((header,)))
         self._strips.append(gap(1.2))
-        self._depth, self._pending = 0, ()  # a table is tagged outside any list
+        # a table is tagged outside any list
+        self._depth = 0
+        self._pending = ()
 
     def _add_text(
         self,
@@ -203,13 +211,15 @@ class _MarkdownLayout:
         mark = mark or self._start_element(P)
         lines = break_spans(_to_spans(runs), size, MARGIN + TEXT_WIDTH - left)
         strips = []
-        last, baseline = len(lines) - 1, pitch / 2 + size * 0.12
+        last = len(lines) - 1
+        baseline = pitch / 2 + size * 0.12
         for rank, line in enumerate(lines):
             texts = [PlacedText(left, baseline, line, size, INK, None if rank else mark)]
             if self._hour:
                 x = MARGIN - _HOUR_GAP - measure_text(self._hour, Face.REGULAR, _HOUR_SIZE) / MM
                 hour = PlacedText(x, baseline, ((Face.REGULAR, f"{self._hour} "),), _HOUR_SIZE, INK_SOFT, mark)
-                texts, self._hour = [hour, texts[0]._replace(mark=None)], ""
+                texts = [hour, texts[0]._replace(mark=None)]
+                self._hour = ""
             keeps = keeps_with_next if rank == last else rank in (0, last - 1)
             strips.append(Strip(pitch, tuple(texts), keeps_with_next=keeps))
         self._strips += _mark_links(strips, [runs])
@@ -246,14 +256,16 @@ def _mark_links(strips: list[Strip], paragraphs: Sequence[Runs]) -> list[Strip]:
     if not any(run.link for runs in paragraphs for run in runs):
         return strips
     printed = "".join("".join(_join_text(text.line) for strip in strips for text in strip.texts).split())
-    links, position = [""] * len(printed), 0
+    links = [""] * len(printed)
+    position = 0
     for runs in paragraphs:
         for link, group in groupby(runs, key=lambda run: run.link):
             linked = tuple(group)
             start = printed.find("".join(_join_text(_to_spans(linked)).split()), position)
             if start >= 0:
                 length = len("".join(join_run_texts(linked).split()))
-                links[start : start + length], position = [link] * length, start + length
+                links[start : start + length] = [link] * length
+                position = start + length
     remaining = iter(links)
     return [
         strip._replace(texts=tuple(piece for text in strip.texts for piece in _split_at_links(text, remaining)))
@@ -272,12 +284,14 @@ def _split_at_links(text: PlacedText, links: Iterator[str]) -> Iterator[PlacedTe
         if owner is None:  # a space is part of a link only between two of its words
             following = next((later for later in owners[index:] if later is not None), "")
             owners[index] = following if index and owners[index - 1] == following else ""
-    x, mark = text.x, text.mark
+    x = text.x
+    mark = text.mark
     for link, group in groupby(zip(owners, characters, strict=True), key=lambda pair: pair[0]):
         faces = groupby((span for _link, span in group), key=lambda span: span[0])
         line = tuple((face, _join_text(tuple(spans))) for face, spans in faces)
         yield text._replace(x=x, line=line, mark=mark, link=link or "")
-        x, mark = x + _measure_line(line, text.size), None
+        x = x + _measure_line(line, text.size)
+        mark = None
 
 
 def _measure_line(line: TextLine, size: float) -> float:

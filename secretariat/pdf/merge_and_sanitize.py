@@ -17,8 +17,10 @@ from secretariat.core.tempfiles import make_temp_folder
 from secretariat.pdf.atomic_file_output import Target, open_pdf_output
 
 A4 = (595.276, 841.89)
-_MAX_TEXT_PAGES, _MAX_PAGE_CHARACTERS = 100, 20_000
-_TIMEOUT_SECONDS, _MAX_GROWTH_BYTES = 30, 50_000_000
+_MAX_TEXT_PAGES = 100
+_MAX_PAGE_CHARACTERS = 20_000
+_TIMEOUT_SECONDS = 30
+_MAX_GROWTH_BYTES = 50_000_000
 pdfium_lock = Lock()
 """Must be held while using PDFium, which is not thread-safe."""
 

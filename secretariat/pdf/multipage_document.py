@@ -40,7 +40,8 @@ def write_block_pages(
         else:
             draw_running_head(canvas, head, title)
         for run in runs:
-            block, top = blocks[run.block], run.top
+            block = blocks[run.block]
+            top = run.top
             if block.header is not None:
                 # A repeated table header is an artifact, so that screen readers read it only once.
                 with canvas.artifact(ARTIFACT) if run.start else nullcontext():
@@ -82,7 +83,8 @@ def _draw_head(pdf: PdfWriter, canvas: PdfCanvas, head: Letterhead) -> None:
     used = draw_emblem(
         pdf, canvas, name=head.name, logo=head.logo, accent=head.accent, x=MARGIN, y=13.0, side=_HEAD_SIDE
     )
-    left, right = MARGIN + used + 3.5, canvas.width - MARGIN
+    left = MARGIN + used + 3.5
+    right = canvas.width - MARGIN
     max_width = right - left - (42.0 if head.is_demonstration else 0.0)
     name = fit_lines(head.name, Face.BOLD, 12.0, 8.0, max_width, 1)
     canvas.tag(PARAGRAPH)

@@ -123,14 +123,21 @@ class PagesDocument(PDFDocument):
         name = packet.to_bytes(4, "big")
         for first, rank, count in self._packed:
             self._xref_entries.append((first, _build_packed_entries(rank, count).replace(b"\xff\xff\xff\xff", name)))
-        self._heads, self._texts, self._packed, self._packed_size = [], [], [], 0
+        self._heads = []
+        self._texts = []
+        self._packed = []
+        self._packed_size = 0
 
     def iter_section_files(self, sections: Iterable[PdfSection], **options: Any) -> Iterator[bytes]:
         """Yield a separate PDF for each section, building common objects once. No page may have been added."""
         shared = [(number, data) for (number, _entry), data in zip(self._xref_entries, self._file[1:], strict=True)]
         for section in sections:
-            self._file, self._size, self._xref_entries = self._file[:1], len(self._file[0]), []
-            self._pages, self._parents, self._sections = [], [], []
+            self._size = len(self._file[0])
+            self._file = self._file[:1]
+            self._xref_entries = []
+            self._pages = []
+            self._parents = []
+            self._sections = []
             for number, data in shared:
                 if number in section.shared_numbers:
                     self._put(number, data)
@@ -157,7 +164,8 @@ class PagesDocument(PDFDocument):
         self.write(RESOURCES, format(resources, self, toplevel=1))
         # The digest becomes the file's ID.
         self.info.digest(self.signature)
-        info, metadata_number = self.Reference(self.info).format(self), self.allocate_number()
+        info = self.Reference(self.info).format(self)
+        metadata_number = self.allocate_number()
         metadata = build_xmp_packet(self.info, self._timeStamp, held)
         self.write(
             metadata_number,
@@ -207,7 +215,9 @@ class PagesDocument(PDFDocument):
 
     def _embed_file(self, embedded: EmbeddedFile) -> int:
         """Embed one file and return the object number of its file specification."""
-        stream, file, name = self.allocate_number(), self.allocate_number(), embedded.name.encode("ascii")
+        stream = self.allocate_number()
+        file = self.allocate_number()
+        name = embedded.name.encode("ascii")
         timestamp = self._timeStamp
         day = b"D:%04d%02d%02d%02d%02d%02d%+03d'%02d'" % (*timestamp.YMDhms, timestamp.dhh, timestamp.dmm)
         kind = embedded.media_type.replace("/", "#2F").encode("ascii")
@@ -229,7 +239,8 @@ class PagesDocument(PDFDocument):
 
     def _append_xref(self, entries: bytes) -> bytes:
         """Append the cross-reference stream, encoded with the PNG Up predictor, and return the whole file."""
-        number, start = self.allocate_number(), self._size
+        number = self.allocate_number()
+        start = self._size
         self._xref_entries += [(0, _XREF_ENTRY.pack(0, 0, 0xFFFF)), (number, _XREF_ENTRY.pack(1, start, 0))]
         self._xref_entries.sort()
         runs: list[list[int]] = []

@@ -36,7 +36,8 @@ def write_listing(
 
     Raises ``PdfWriteError``; can be cancelled through ``progress``.
     """
-    head, is_wide = listing.letterhead, listing.is_landscape
+    head = listing.letterhead
+    is_wide = listing.is_landscape
     with create_pdf(target, title=listing.title, author=head.name, invariant=invariant, is_landscape=is_wide) as pdf:
         page = pdf.new_canvas()
         wide = page.width - 2 * MARGIN

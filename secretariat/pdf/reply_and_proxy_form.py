@@ -89,10 +89,12 @@ class ProxyPages:
             return
         self._draw_number_box(canvas, number_text, votes_text, top=126.0)
         self._draw_code(canvas, token)
-        size, pitch = 10.0, _GIVER_PITCH
+        size = 10.0
+        pitch = _GIVER_PITCH
         lines = break_markup(giver, size, TEXT_WIDTH)
         while len(lines) * pitch > 27.3 and size > 6:
-            size, pitch = size - 0.5, pitch - 0.27
+            size = size - 0.5
+            pitch = pitch - 0.27
             lines = break_markup(giver, size, TEXT_WIDTH)
         canvas.tag(PARAGRAPH)
         for rank, line in enumerate(lines):
@@ -122,7 +124,8 @@ class ProxyPages:
 
     def _build_proxy_header(self) -> SharedDrawing:
         """Return the shared drawing of the cut line, the answer boxes and the proxy form's title."""
-        canvas, content = self._pdf.new_canvas(), self._content
+        canvas = self._pdf.new_canvas()
+        content = self._content
         draw_cut_line(canvas, CUT_Y, content.return_before)
         canvas.tag(CHAPTER)
         canvas.draw_text(MARGIN, 108.0, _("My answer"), face=Face.BOLD, size=11.0)
@@ -166,10 +169,12 @@ class ProxyPages:
             else:
                 self._draw_signature_only(canvas)
             left = 41.0 if has_code else MARGIN
-            size, pitch = 8.2, 4.4
+            size = 8.2
+            pitch = 4.4
             lines = break_markup(self._content.return_text, size, RIGHT - left)
             while len(lines) * pitch > 20 and size > 5:
-                size, pitch = size - 0.4, pitch - 0.25
+                size = size - 0.4
+                pitch = pitch - 0.25
                 lines = break_markup(self._content.return_text, size, RIGHT - left)
             middle = 264.0 - (len(lines) - 1) * pitch / 2 + 1.0
             canvas.tag(PARAGRAPH)
@@ -187,11 +192,14 @@ class ProxyPages:
             canvas.draw_rule(left, y, right, y, stroke=INK, weight=0.7)
             canvas.tag(PARAGRAPH)
             canvas.draw_text(left, y + 4.4, caption, size=8.0, fill=INK_FAINT)
-        top, used = 183.4 + shift, 0
-        size, pitch = 10.0, _GIVER_PITCH
+        top = 183.4 + shift
+        used = 0
+        size = 10.0
+        pitch = _GIVER_PITCH
         lines = break_markup(self._content.scope, size, TEXT_WIDTH)
         while len(lines) * pitch > 16.4 and size > 6:
-            size, pitch = size - 0.5, pitch - 0.27
+            size = size - 0.5
+            pitch = pitch - 0.27
             lines = break_markup(self._content.scope, size, TEXT_WIDTH)
         canvas.tag(PARAGRAPH)
         for line in lines:

@@ -43,7 +43,8 @@ def build_signature_strips(
         pictures: list[PlacedPicture] = []
         deepest = 0.0
         for column, person in enumerate(row):
-            x, baseline = left + column * wide, 4.0
+            x = left + column * wide
+            baseline = 4.0
             for text, face in ((person.role, Face.REGULAR), (person.name, Face.SEMIBOLD)):
                 for rank, line in enumerate(break_lines(text, 10.0, wide - 4, face) if text else ()):
                     texts.append(PlacedText(x, baseline, line, 10.0, INK, None if rank else PARAGRAPH))

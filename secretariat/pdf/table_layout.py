@@ -47,7 +47,8 @@ def fit_column_widths(
 
     total_weight = sum(column.width for column in columns)
     widths = [wide * column.width / total_weight for column in columns]
-    needed, used = [], []
+    needed = []
+    used = []
     for index, column in enumerate(columns):
         cells = {cells[index] for cells in rows}
         title = measure_widest(set(column.title.split()), Face.SEMIBOLD)
@@ -61,7 +62,8 @@ def fit_column_widths(
         spare = [max(0.0, current - least) for current, least in zip(widths, minimums, strict=True)]
         moved = min(sum(spare), sum(lacking))
         if moved > 0:
-            share, gain = moved / sum(spare), moved / sum(lacking)
+            share = moved / sum(spare)
+            gain = moved / sum(lacking)
             widths = [
                 current - free * share + lack * gain for current, free, lack in zip(widths, spare, lacking, strict=True)
             ]
@@ -84,8 +86,12 @@ class PdfTableLayout:
         padding: float = _PAD,
     ) -> None:
         total_weight = sum(column.width for column in columns)
-        self._left, self._wide = left, wide
-        self._size, self._pitch, self._padding = size, pitch, padding  # above and below a row
+        self._left = left
+        self._wide = wide
+        # above and below a row
+        self._size = size
+        self._pitch = pitch
+        self._padding = padding
         self._line_limit = max(1, int((tallest - 2 * _PAD) / pitch))
         self._aligns = [column.align for column in columns]
         self._widths = [wide * column.width / total_weight for column in columns]

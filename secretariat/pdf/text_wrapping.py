@@ -65,7 +65,8 @@ def break_spans(pieces: TextLine, size: float, width_mm: float, face: Face = Fac
                 *full, word = _split_long_word(word, size, limit)
                 lines.extend(full)
                 wide = sum(measure_text(text, part, size) for part, text in word)
-            line, used = [word], wide
+            line = [word]
+            used = wide
         lines.append(_join_words(line, end=" " if rank < len(sources) else ""))
     return tuple(lines)
 
@@ -124,9 +125,11 @@ def _split_source_lines(pieces: TextLine) -> list[list[_Word]]:
         for row, part in enumerate(source.split("\n")):
             if row:
                 lines.append([])
-            line, words = lines[-1], _measure_words(part, face)
+            line = lines[-1]
+            words = _measure_words(part, face)
             if line:
-                (before, opening), (after, closing) = line[-1], words[0]
+                before, opening = line[-1]
+                after, closing = words[0]
                 line[-1] = (before + after, opening + closing)
                 line += words[1:]
             else:
@@ -149,7 +152,8 @@ def _measure_words(text: str, face: Face) -> tuple[_Word, ...]:
 def _join_words(words: list[TextLine], space: str = " ", end: str = "") -> TextLine:
     """Join words into a line, merging spans of the same face. A space takes the face of the word before it."""
     line: list[TextSpan] = []
-    face, text = None, ""
+    face = None
+    text = ""
     for word in words:
         if face is not None:
             text += space
@@ -159,7 +163,8 @@ def _join_words(words: list[TextLine], space: str = " ", end: str = "") -> TextL
                 continue
             if face is not None:
                 line.append((face, text))
-            face, text = next_face, part
+            face = next_face
+            text = part
     if face is not None:
         line.append((face, text + end))
     return tuple(line)

@@ -112,7 +112,8 @@ class PdfWriter:
             else:
                 shared_numbers = frozenset(number for page in shape for number in page.streams)
                 self._sections.append(PdfSection(stamp, self._own_streams, shared_numbers))
-            self._pages, self._own_streams = [], []
+            self._pages = []
+            self._own_streams = []
 
     def share(self, canvas: PdfCanvas) -> SharedDrawing:
         """Turn a canvas into a drawing that pages can reuse. It may contain images but no other shared drawing."""

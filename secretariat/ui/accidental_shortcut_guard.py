@@ -101,7 +101,10 @@ class TypedNameDetector(QObject):
         """Accept the letters as shortcuts and reset; return whether a deferred shortcut was run."""
         self._timer.stop()
         self._is_counting = False
-        deferred, self._deferred, self._typed, self._undo_callbacks = self._deferred, None, "", []
+        deferred = self._deferred
+        self._deferred = None
+        self._typed = ""
+        self._undo_callbacks = []
         if deferred is not None:
             deferred()
         return deferred is not None
@@ -115,7 +118,8 @@ def _is_pronounceable(letters: str) -> bool:
 
 def make_undo_checkpoint(context: UiContext, owner: QObject) -> UndoCallback:
     """Return a function that undoes all of this workstation's actions from now on."""
-    app, before = context.opened, list[int]()
+    app = context.opened
+    before = list[int]()
     act(context, lambda _progress: before.append(app.undo_log.next_undo() or 0), owner=owner)
 
     def undo(_progress: object) -> None:

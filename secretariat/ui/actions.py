@@ -49,10 +49,16 @@ class _RetryableAction:
         operation: RetryableOperation,
         sending: FormSubmission | None = None,
     ) -> None:
-        self._operation, self._sending = operation, sending
-        self._context, self._work, self._lane, self._title = context, work, lane, title
-        self._on_done, self._on_refused = on_done, on_refused
-        self._owner, self._app = owner, context.app
+        self._operation = operation
+        self._sending = sending
+        self._context = context
+        self._work = work
+        self._lane = lane
+        self._title = title
+        self._on_done = on_done
+        self._on_refused = on_refused
+        self._owner = owner
+        self._app = context.app
         self._answers: dict[ActionQuestion, bool] = {}
 
     def start(self) -> Job:
@@ -121,10 +127,15 @@ class _RetryableAction:
 
     def _show_infrastructure_error(self, error: InfrastructureError) -> None:
         """Show the error with a button to retry or reopen, unless the database was closed meanwhile."""
-        context, verb = self._context, _("Try again")
+        context = self._context
+        verb = _("Try again")
         call: Callable[[], Any] = self.start
         if isinstance(error, ReopenRequiredError):
-            verb, call = _("Reopen the file"), lambda: context.go_to(ReopenFileRoute())
+            verb = _("Reopen the file")
+
+            def call():
+                return context.go_to(ReopenFileRoute())
+
         context.notify(str(error), kind="warning", action=verb if context.app is self._app else "", on_action=call)
 
 

@@ -85,7 +85,8 @@ def pill_pixmap(spec: PillSpec, ratio: float, small: bool = False) -> QPixmap:
 
 def draw_sign(painter: QPainter, sign: str, centre: QPointF, colour: QColor) -> None:
     """Draw a status symbol: ✓ done, ◐ partial, ! action needed, ○ waiting, – not applicable."""
-    x, y = centre.x(), centre.y()
+    x = centre.x()
+    y = centre.y()
     pen = QPen(colour, 1.8, Qt.PenStyle.SolidLine, Qt.PenCapStyle.RoundCap, Qt.PenJoinStyle.RoundJoin)
     painter.setPen(pen)
     painter.setBrush(Qt.BrushStyle.NoBrush)
@@ -142,7 +143,8 @@ def checkbox_pixmap(checked: bool, ratio: float) -> QPixmap:
         painter.setPen(Qt.PenStyle.NoPen)
         painter.setBrush(look.color("accent"))
         painter.drawRoundedRect(QRectF(0, 0, 16, 16), 4, 4)
-        round_cap, round_join = Qt.PenCapStyle.RoundCap, Qt.PenJoinStyle.RoundJoin
+        round_cap = Qt.PenCapStyle.RoundCap
+        round_join = Qt.PenJoinStyle.RoundJoin
         painter.setPen(QPen(look.color("on_accent"), 1.9, Qt.PenStyle.SolidLine, round_cap, round_join))
         painter.drawPolyline([QPointF(4.2, 8.4), QPointF(6.9, 11.0), QPointF(11.8, 5.2)])
     else:
@@ -221,7 +223,8 @@ def draw_sparkline(painter: QPainter, rect: QRectF, values: Sequence[float]) -> 
         return
     look = theme.current()
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-    low, high = min(values), max(values)
+    low = min(values)
+    high = max(values)
     value_range = (high - low) or 1.0
     inner = rect.adjusted(1, 5, -5, -3)
     step = inner.width() / (len(values) - 1)

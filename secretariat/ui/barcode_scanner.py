@@ -58,7 +58,8 @@ class _ScanFilter(QObject):
             self._typed.clear()
         if kind != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent) or event.key() in _MODIFIER_KEYS:
             return False
-        focus, text = QApplication.focusWidget() or QApplication.activeWindow(), event.text()
+        focus = QApplication.focusWidget() or QApplication.activeWindow()
+        text = event.text()
         if len(text) == 1 and text.isprintable():
             self._typed.append((text, _snapshot_field(focus)))
             return False
@@ -91,7 +92,8 @@ def _snapshot_field(field: QWidget | None) -> FieldRestorer:
     if field is not None and isinstance(owner := field.window().parentWidget(), QComboBox):
         field = owner  # the combo box's popup is open
     if isinstance(field, QLineEdit):
-        text, length = field.text(), field.selectionLength()
+        text = field.text()
+        length = field.selectionLength()
         start = field.selectionStart() if length else field.cursorPosition()
 
         def restore_line_edit(_typed: str) -> None:

@@ -37,7 +37,8 @@ def call_unless_busy(button: QWidget, call: Callable[[], Any]) -> None:
     global _pressed
     if button.property(_BUSY_PROPERTY):
         return
-    before, _pressed = _pressed, button
+    before = _pressed
+    _pressed = button
     try:
         call()
     finally:

@@ -44,7 +44,9 @@ def _scroll_to(widget: QWidget, *, minimal: bool = False, even_if_tall: bool = F
 
 def _scroll_area(widget: QWidget, area: QScrollArea, minimal: bool) -> None:
     # Show the whole field: Qt's ensureWidgetVisible only shows the cursor's line.
-    viewport_height, bar, content = area.viewport().height(), area.verticalScrollBar(), area.widget()
+    viewport_height = area.viewport().height()
+    bar = area.verticalScrollBar()
+    content = area.widget()
     assert content is not None
     margin = min(_MARGIN, max(viewport_height - widget.height(), 0) // 2)
     top = widget.mapTo(content, QPoint()).y()

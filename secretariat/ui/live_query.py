@@ -41,7 +41,8 @@ class LiveQuery(QObject):
     ) -> None:
         """Run ``read(app)`` when the view is first shown. Use ``set_query`` if it depends on a selection."""
         super().__init__(view)
-        self._view, self._context = view, context
+        self._view = view
+        self._context = context
         self._read: Callable[[Application], Any] | None = read
         self._show: Callable[[Any], object] | None = show
         self._on_refused: Callable[[UserError], object] | None = None
@@ -69,7 +70,9 @@ class LiveQuery(QObject):
         on_refused: Callable[[UserError], object] | None = None,
     ) -> None:
         """Replace the query and run it: ``read(app)`` runs in a worker thread, ``show`` gets each result."""
-        self._read, self._show, self._on_refused = read, show, on_refused
+        self._read = read
+        self._show = show
+        self._on_refused = on_refused
         self.reload()
 
     @property
@@ -79,7 +82,8 @@ class LiveQuery(QObject):
 
     def clear(self) -> None:
         """Remove the query and discard any pending result."""
-        self._read, self._is_stale = None, False
+        self._read = None
+        self._is_stale = False
         self._cancel_job()
 
     def reload_if_stale(self) -> None:
@@ -104,12 +108,14 @@ class LiveQuery(QObject):
 
     def reload(self, incremental_query: Callable[[Application], Any] | None = None) -> None:
         """Rerun the query unconditionally, or run a cheaper ``incremental_query`` with the same result."""
-        app, read = self._context.app, incremental_query or self._read
+        app = self._context.app
+        read = incremental_query or self._read
         if app is None or read is None:
             return
         self._cancel_job()
         self._is_stale = self._is_ahead = False
-        generation, tables = self._generation, set(self._tables if incremental_query else ())
+        generation = self._generation
+        tables = set(self._tables if incremental_query else ())
 
         def work(progress: Progress) -> Any:
             with app.store.readings.track(progress, tables):
@@ -118,17 +124,22 @@ class LiveQuery(QObject):
         def deliver(show: Callable[[Any], object] | None, result: Any) -> None:
             # A result may already be on its way when the association is closed.
             if generation == self._generation and app is self._context.app:
-                self._job, self._tables, self._is_stale = None, frozenset(tables), False
+                self._job = None
+                self._tables = frozenset(tables)
+                self._is_stale = False
                 if show is not None:
                     show(result)
-                callback, self._pending_callback = self._pending_callback, None
+                callback = self._pending_callback
+                self._pending_callback = None
                 if callback is not None and not isinstance(result, UserError):
                     callback()
                 self._handle_missed_changes()
 
         def on_ended() -> None:
             if generation == self._generation and self._job is not None:
-                self._job, self._tables, self._is_stale = None, frozenset(tables), True
+                self._job = None
+                self._tables = frozenset(tables)
+                self._is_stale = True
 
         self._job = act(
             self._context,
@@ -149,7 +160,8 @@ class LiveQuery(QObject):
     def _cancel_job(self) -> None:
         self._generation += 1
         self._missed_changes.clear()
-        job, self._job = self._job, None
+        job = self._job
+        self._job = None
         if job is not None:
             job.cancel()
 
@@ -167,7 +179,8 @@ class LiveQuery(QObject):
         return self._is_ahead or changes.invalidates(self._tables)
 
     def _handle_missed_changes(self) -> None:
-        missed, self._missed_changes = self._missed_changes, []
+        missed = self._missed_changes
+        self._missed_changes = []
         if any(map(self._is_outdated_by, missed)):
             self._invalidate()
 
@@ -187,5 +200,6 @@ class LiveQuery(QObject):
         elif event.type() == QEvent.Type.Hide and self._job is not None and not self.is_shown():
             # The view is hidden, so free the database thread for the next query.
             self._cancel_job()
-            self._is_stale, self._pending_callback = True, None
+            self._is_stale = True
+            self._pending_callback = None
         return False

@@ -25,7 +25,8 @@ if TYPE_CHECKING:
     from secretariat.ui.context import Notice
 
 MARGIN = 12
-MAX_BAR_WIDTH, _WRAPPED_WIDTH = 720, 560
+MAX_BAR_WIDTH = 720
+_WRAPPED_WIDTH = 560
 _MAX_SIDE_HEIGHT = 84
 _REPOSITION_MS = 200
 _CONTROL_TYPES = (QAbstractButton, QLineEdit, QComboBox, QAbstractSpinBox, StatusFooter, BulkActionBar)
@@ -117,7 +118,8 @@ class NoticeOverlay(QObject):
         old_host = self._bar_hosts[bar]
         if host is old_host:
             return
-        self._bar_hosts[bar], is_shown = host, not bar.isHidden()
+        self._bar_hosts[bar] = host
+        is_shown = not bar.isHidden()
         if old_host is not self._host and old_host not in self._bar_hosts.values():
             old_host.removeEventFilter(self)
         bar.setParent(host)
@@ -137,7 +139,8 @@ class NoticeOverlay(QObject):
             self._position_bars(host, [bar for bar in visible_bars if self._bar_hosts[bar] is host])
 
     def _position_bars(self, host: QWidget, visible_bars: Sequence[QWidget]) -> None:
-        obstacles, bounds = self._find_control_rects(host), host.rect()
+        obstacles = self._find_control_rects(host)
+        bounds = host.rect()
         widest = min(bounds.width() - 2 * MARGIN, MAX_BAR_WIDTH)
         for bar in visible_bars:
             if bar is self.notice and self._position_in_side_column(host):
@@ -182,7 +185,8 @@ class NoticeOverlay(QObject):
 
     def _find_control_rects(self, host: QWidget) -> list[QRect]:
         """Return the rectangles of the visible controls, which must not be covered."""
-        rects, pending = [], host.children()
+        rects = []
+        pending = host.children()
         while pending:  # skip hidden pages, because this runs five times per second
             widget = pending.pop()
             if not isinstance(widget, QWidget) or widget.isHidden() or widget in self._bar_hosts:
@@ -215,7 +219,8 @@ def find_free_rect(bounds: QRect, size: QSize, obstacles: Sequence[QRect]) -> QR
     If there is none, returns the one with the least overlap.
     """
     lefts = (MARGIN, bounds.width() - MARGIN - size.width(), (bounds.width() - size.width()) // 2)
-    best, least = QRect(QPoint(MARGIN, bounds.height() - MARGIN - size.height()), size), -1
+    best = QRect(QPoint(MARGIN, bounds.height() - MARGIN - size.height()), size)
+    least = -1
     # A crowded page tries every position five times per second, so precompute the obstacles as integers.
     strips = [(left, _find_strip_obstacles(QRect(left, 0, size.width(), bounds.height()), obstacles)) for left in lefts]
     for top in range(bounds.height() - MARGIN - size.height(), MARGIN, -4):
@@ -227,7 +232,8 @@ def find_free_rect(bounds: QRect, size: QSize, obstacles: Sequence[QRect]) -> QR
             if not covered:
                 return QRect(QPoint(left, top), size)
             if least < 0 or covered < least:
-                best, least = QRect(QPoint(left, top), size), covered
+                best = QRect(QPoint(left, top), size)
+                least = covered
     return best
 
 

@@ -48,7 +48,10 @@ class PrintPreview(ModalDialog):
         is_stored: bool = False,
     ) -> None:
         super().__init__(window, title, size=_SIZE)
-        self._context, self._file_name, self._content, self._is_stored = context, file_name, content, is_stored
+        self._context = context
+        self._file_name = file_name
+        self._content = content
+        self._is_stored = is_stored
         self.preview = PdfPreview(context.runner)
         self.body.addWidget(self.preview, 1)
         self.progress = JobProgressBar()

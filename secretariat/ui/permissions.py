@@ -92,7 +92,8 @@ def restrict(permission: Permission | None, *controls: QWidget | QAction) -> Non
 
 
 def _apply_restriction(control: QWidget | QAction) -> None:
-    context, permission = _find_context(control), control.property(_PERMISSION)
+    context = _find_context(control)
+    permission = control.property(_PERMISSION)
     if permission and context is None:  # not in a window yet
         control.installEventFilter(_get_filter())
     elif permission and context is not None and (reason := context.find_refusal(Permission(permission))):

@@ -204,7 +204,8 @@ class Theme(QObject):
         self._fonts.clear()
 
     def _build_palette(self) -> QPalette:
-        role, group = QPalette.ColorRole, QPalette.ColorGroup
+        role = QPalette.ColorRole
+        group = QPalette.ColorGroup
         role_tokens = {
             role.Window: "window",
             role.WindowText: "text",

@@ -63,7 +63,8 @@ def test_a_backup_bears_the_hour_of_the_association_whatever_that_of_the_compute
 def test_the_second_place_is_chosen_once_and_served_whenever_it_is_there(
     app: Application, tmp_path: Path, clock: FixedClock
 ) -> None:
-    stick, drawer = tmp_path / "CLE USB", tmp_path / "drawer"
+    stick = tmp_path / "CLE USB"
+    drawer = tmp_path / "drawer"
     stick.mkdir()
     app.backup_manager.set_mirror(stick)
     status = app.backup_manager.status()
@@ -136,7 +137,8 @@ def test_the_file_and_its_copies_are_for_their_owner_only(app: Application, tmp_
 
 
 def test_a_stick_plugged_in_while_nothing_changes_is_served_on_closing(app: Application, tmp_path: Path) -> None:
-    stick, pocket = tmp_path / "CLE USB", tmp_path / "pocket"
+    stick = tmp_path / "CLE USB"
+    pocket = tmp_path / "pocket"
     stick.mkdir()
     app.backup_manager.set_mirror(stick)
     stick.rename(pocket)

@@ -137,7 +137,8 @@ def _damage(data: bytes, chance: Random) -> bytes:
     for _time in range(chance.choice((1, 1, 1, 2, 4))):
         if not hurt:
             break
-        at, length = chance.randrange(len(hurt)), chance.choice((1, 1, 2, 4, 64, 512))
+        at = chance.randrange(len(hurt))
+        length = chance.choice((1, 1, 2, 4, 64, 512))
         match chance.randrange(9):
             case 0:
                 hurt[at] ^= 1 << chance.randrange(8)
@@ -300,7 +301,8 @@ def test_a_damaged_table_is_taken_as_one_action_or_refused(
     app: Application, tmp_path: Path, module: ModuleType
 ) -> None:
     table, take = TAKERS[module](app)
-    file, before = tmp_path / "tableau.csv", dump_tables(app.store)
+    file = tmp_path / "tableau.csv"
+    before = dump_tables(app.store)
 
     def read(data: bytes) -> None:
         file.write_bytes(data)
@@ -356,11 +358,10 @@ def test_the_columns_of_a_damaged_statement_are_proposed_or_refused(tmp_path: Pa
 @reads(secretariat.formats.evoting_results_reader.stream_vote_file)
 def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application, clock: FixedClock, name: str) -> None:
     held = prepare_evoting(app, clock)
-    context, times = app.service(EvotingService).load_import_context(held.meeting), itertools.count()
-    valid, others = (
-        (FILES / name).read_bytes(),
-        (load_sample_votes("belenios-emargement.txt"), load_sample_votes("belenios-election.json")),
-    )
+    context = app.service(EvotingService).load_import_context(held.meeting)
+    times = itertools.count()
+    valid = (FILES / name).read_bytes()
+    others = (load_sample_votes("belenios-emargement.txt"), load_sample_votes("belenios-election.json"))
 
     def read(data: bytes) -> None:
         files = (*others, read_votes(data))
@@ -385,7 +386,8 @@ def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> N
 @reads(secretariat.pdf.image_sanitizing.reduce_photo_in_sandbox)
 def test_a_damaged_photo_is_reduced_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
     create_association(app)
-    buffer, file = io.BytesIO(), tmp_path / "photo.jpg"
+    buffer = io.BytesIO()
+    file = tmp_path / "photo.jpg"
     Image.effect_noise((90, 60), 50).convert("RGB").save(buffer, kind)
 
     def read(data: bytes) -> None:
@@ -406,7 +408,8 @@ def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Pa
         canvas.drawString(60, 60 * at, "Comptes de l’année")
         canvas.circle(300, 60 * at, 20, fill=1)
     canvas.save()
-    letters, valid = tmp_path / "letters.pdf", buffer.getvalue()
+    letters = tmp_path / "letters.pdf"
+    valid = buffer.getvalue()
 
     def draw(data: bytes) -> bytes:
         page = render_pdf_page(data, 1, (200, 300), Progress())
@@ -465,7 +468,8 @@ def _build_pdf() -> bytes:
 
 def _saved_email() -> bytes:
     message = EmailMessage()
-    message["From"], message["Subject"] = "Léa Roux <lea@x.example>", "Procès-verbal"
+    message["From"] = "Léa Roux <lea@x.example>"
+    message["Subject"] = "Procès-verbal"
     message["Date"] = "Fri, 28 May 2027 09:40:00 +0200"
     message.set_content(f"<p>Voilà&#160;: {FINGERPRINT}</p>", subtype="html", charset="iso-8859-1")
     message.add_attachment(_build_docx(), "application", "octet-stream", filename="bail d’été.docx")
@@ -487,7 +491,8 @@ def test_damaged_statutes_are_kept_or_refused(app: Application) -> None:
 
 @reads(secretariat.formats.eml_reader.stream_email_parts)
 def test_a_damaged_email_is_kept_with_its_record_or_refused(app: Application, tmp_path: Path) -> None:
-    member, file = prepare(app)["Caillou"], tmp_path / "message.eml"
+    member = prepare(app)["Caillou"]
+    file = tmp_path / "message.eml"
 
     def read(data: bytes) -> None:
         file.write_bytes(data)

@@ -65,7 +65,8 @@ def test_nobody_holds_more_proxies_than_the_statutes_allow(request: pytest.Fixtu
     ]
     assert held
     for meeting in held:
-        detail, rows = app.meetings.detail(meeting.id), app.meetings.attendance(meeting.id)
+        detail = app.meetings.detail(meeting.id)
+        rows = app.meetings.attendance(meeting.id)
         given = Counter(row.represented_by for row in rows if row.presence is AttendanceStatus.REPRESENTED)
         there = {
             name for row in rows if row.presence is AttendanceStatus.PRESENT for name in (row.name, row.organisation)
@@ -82,7 +83,8 @@ def caledonian(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application
 
 
 def test_the_caledonian_report_has_its_domains_its_provinces_and_its_francs(caledonian: Application) -> None:
-    report, pdf = caledonian.reports.report(2027), io.BytesIO()
+    report = caledonian.reports.report(2027)
+    pdf = io.BytesIO()
     assert (report.value("members"), report.value("jobs"), len(report.get_card_figures(ReportCard.DOMAINS))) == (
         108,
         1874,
@@ -117,8 +119,10 @@ def any_day(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFac
 
 
 def test_the_report_in_hand_is_that_of_a_full_year_beside_another(any_day: Application) -> None:
-    app, year = any_day, any_day.reports.reporting_year()
-    report, approved = app.reports.report(year), app.reports.detail(year - 1)
+    app = any_day
+    year = any_day.reports.reporting_year()
+    report = app.reports.report(year)
+    approved = app.reports.detail(year - 1)
     assert (report.value("events"), report.value("areas")) == (110, 4)
     if app.today.month in (1, 12):  # later, members have come and gone since its last day
         assert (report.value("members"), report.value("jobs")) == (184, 9891)

@@ -305,7 +305,8 @@ def _encrypt_and_die(file: Path, key: EncryptionKey, fatal_step: int) -> None:
 
 @pytest.mark.slow
 def test_a_kill_at_any_step_of_encryption_leaves_one_usable_file(file: Path, tmp_path: Path) -> None:
-    key, outcomes = EncryptionKey.generate(), set()
+    key = EncryptionKey.generate()
+    outcomes = set()
     register_key(key)
     for step in count(0, 2):
         folder = tmp_path / str(step)

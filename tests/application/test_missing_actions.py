@@ -188,7 +188,8 @@ def test_a_conflicted_copy_that_appears_is_kept_at_the_next_poll(file: Path) -> 
 
 
 def test_a_member_number_given_in_both_versions_is_named(file: Path, run: Run, tmp_path: Path) -> None:
-    other, members = Path(shutil.copy(file, tmp_path / "other.secretariat")), tmp_path / "new.csv"
+    other = Path(shutil.copy(file, tmp_path / "other.secretariat"))
+    members = tmp_path / "new.csv"
     for version, name in ((file, "Boulangerie"), (other, "Garage")):
         members.write_text(f"Raison sociale\n{name}\n", encoding="utf-8")
         run("--db", version, "members", "import", members)

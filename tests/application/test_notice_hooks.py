@@ -45,8 +45,11 @@ class Scene:
     """An assembly that is convened, with a pouvoir; a dinner with three people; a mandate."""
 
     def __init__(self, app: Application, sample: MeetingSample) -> None:
-        self.app, self.sample, self.meeting = app, sample, sample.meeting_id
-        abeille, tramontane = sample.members["Abeille"], sample.members["Tramontane"]
+        self.app = app
+        self.sample = sample
+        self.meeting = sample.meeting_id
+        abeille = sample.members["Abeille"]
+        tramontane = sample.members["Tramontane"]
         self.leaver = abeille
         self.dinner = app.events.create_event(self.event())
         app.events.register(RegisterParticipant(event_id=self.dinner, organisation_id=abeille, name="Claire Aubert"))

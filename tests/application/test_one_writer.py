@@ -40,7 +40,8 @@ def test_a_computer_that_does_not_see_the_shared_memory_can_only_look(
     file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The share is a second folder of hard links, without the ``-shm``."""
-    marie, mounted = open_as("Marie", file), tmp_path / "mounted"
+    marie = open_as("Marie", file)
+    mounted = tmp_path / "mounted"
     marie.store.stop_background_checkpoints()
     pay(marie, 1)
     mounted.mkdir()

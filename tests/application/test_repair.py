@@ -73,7 +73,9 @@ def _zero(file: Path, *, page: int) -> None:
 
 def _full_page(file: Path) -> int:
     """Return the index of the SQLite table leaf page that holds the middle category."""
-    content, name, leaf = read_clear_pages(file), f"Catégorie {ROWS // 2}".encode(), 13
+    content = read_clear_pages(file)
+    name = f"Catégorie {ROWS // 2}".encode()
+    leaf = 13
     return next(
         at // PAGE for at in range(0, len(content), PAGE) if content[at] == leaf and name in content[at : at + PAGE]
     )
@@ -317,7 +319,8 @@ def test_the_backup_of_a_copy_that_went_its_own_way_never_stands_for_the_file(fi
 def test_the_journal_of_a_deleted_file_is_not_played_over_what_takes_its_name(
     file: Path, way: Callable[[Path, Path], object]
 ) -> None:
-    backup, journal = make_backup(file, now=NOW, member_count=0), Path(f"{file}-wal")
+    backup = make_backup(file, now=NOW, member_count=0)
+    journal = Path(f"{file}-wal")
     with closing(connect_to_file(file, isolation_level=None)) as connection:
         connection.execute("DELETE FROM category WHERE id > 10")
         left = journal.read_bytes()
@@ -385,7 +388,8 @@ def test_a_file_with_a_trigger_or_a_view_is_refused_untouched(
     file: Path, script: str, command: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     _tamper(file, script)
-    before, target = file.read_bytes(), file.with_stem("restored")
+    before = file.read_bytes()
+    target = file.with_stem("restored")
     arguments = {"check": ["--db", file, "check"], "repair": ["repair", file], "restore": ["restore", file, target]}
     assert main([str(argument) for argument in arguments[command]]) != 0
     assert "pourrait fausser vos données" in capsys.readouterr().err

@@ -13,7 +13,8 @@ _ADD = "INSERT INTO college (name, position, weight, version) VALUES ('A', 0, ''
 
 @pytest.mark.parametrize("left", ["SELECT 1", "ALTER TABLE college DROP weight", "DROP TABLE own_field"])
 def test_rows_series_tables_and_lines_are_as_in_a_new_database(server: str, left: str) -> None:
-    lent, address = get_reusable_database(server.partition("host=")[2]), server.format(name=NAME)
+    lent = get_reusable_database(server.partition("host=")[2])
+    address = server.format(name=NAME)
     new = lent.take_snapshot()
     forgotten = psycopg.connect(address, autocommit=True)
     assert forgotten.execute(_ADD).fetchone() == (1,)

@@ -51,7 +51,8 @@ def french() -> Iterator[None]:
 def written(app: Application, clock: FixedClock, typed: str) -> dict[str, Callable[[io.BytesIO], int]]:
     """Hold an assembly with ``typed`` in its text fields; return the document writers by name."""
     sample = meetings_sample.prepare(app)
-    meeting, members = sample.meeting_id, sample.members
+    meeting = sample.meeting_id
+    members = sample.members
     company = meetings_sample.add_company(app, typed, ("Madame", "Ève", "Hu"))
     set_rule(app, "requires_up_to_date", False, MeetingKind.ORDINARY)
     item = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=typed, presenter=typed))

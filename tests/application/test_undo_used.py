@@ -73,7 +73,8 @@ def test_a_refused_undo_leaves_everything_as_it_was_and_the_next_action_works(ap
     )
     created = app.undo_log.next_undo()
     app.events.register(RegisterParticipant(event_id=event, name="Zoé"))
-    before, history = dump_tables(app.store), app.history()
+    before = dump_tables(app.store)
+    history = app.history()
     for entry in (added, created):
         with pytest.raises(UndoDependencyError):
             app.undo(entry)

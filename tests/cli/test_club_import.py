@@ -19,7 +19,8 @@ GARNIER;Luc;9 square du Berry;35000;réduit;oui
 
 
 def test_command_asks_about_a_rate_then_proposes_households_then_accepts_them(run: Run, tmp_path: Path) -> None:
-    file, source = tmp_path / "club.secretariat", tmp_path / "liste.csv"
+    file = tmp_path / "club.secretariat"
+    source = tmp_path / "liste.csv"
     source.write_text(LIST, encoding="utf-8")
     run("new", file, "--name", "Chorale", "--members", "persons", "--rate", "Couple=65/household")
     command = ("--db", file, "members", "import", source)

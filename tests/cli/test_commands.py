@@ -404,7 +404,9 @@ def test_the_ending_of_a_paper_may_be_written_in_capitals(run: Run, demo: Path, 
 def test_a_backup_replaces_an_earlier_copy_of_the_same_association_and_nothing_else(
     run: Run, demo: Path, tmp_path: Path
 ) -> None:
-    copy, other, document = tmp_path / "copie.secretariat", tmp_path / "other.secretariat", tmp_path / "papier.pdf"
+    copy = tmp_path / "copie.secretariat"
+    other = tmp_path / "other.secretariat"
+    document = tmp_path / "papier.pdf"
     assert run("new", other, "--name", "Une autre").code == 0
     document.write_bytes(b"%PDF")
     for target in (other, document, demo):

@@ -18,7 +18,8 @@ class Cycle:
 
 @pytest.fixture(autouse=True)
 def _as_before() -> Iterator[None]:
-    was_enabled, thresholds = gc.isenabled(), gc.get_threshold()
+    was_enabled = gc.isenabled()
+    thresholds = gc.get_threshold()
     gc.set_threshold(700, 10, 10)  # those of Python: a command that ran before in this process looks less often
     gc.freeze()  # what other tests left is not walked
     gc.collect()

@@ -148,7 +148,9 @@ _digits = st.text("0123456789", min_size=21, max_size=21)
 
 @given(st.sampled_from(["FR", "MC"]), _digits, st.sampled_from([0, 0, 0, 1, 97]), st.sampled_from([0, 0, 0, 1, 97]))
 def test_an_account_in_digits_gives_the_same_by_both_ways(country: str, body: str, key_off: int, off: int) -> None:
-    bank, branch, account = int(body[:5]), int(body[5:10]), int(body[10:])
+    bank = int(body[:5])
+    branch = int(body[5:10])
+    account = int(body[10:])
     key = (97 - (89 * bank + 15 * branch + 3 * account) % 97 + key_off) % 100
     letters = {"FR": "1527", "MC": "2212"}[country]
     check = (98 - int(f"{body}{key:02d}{letters}00") % 97 + off) % 100

@@ -18,7 +18,8 @@ from secretariat.core.user_dirs import keys_folder, logs_folder
 from tests.helpers.protection import PASSWORD, quick_passwords  # noqa: F401
 
 pytestmark = pytest.mark.usefixtures("quick_passwords")
-KEY, NEWER = EncryptionKey.generate(), EncryptionKey.generate()
+KEY = EncryptionKey.generate()
+NEWER = EncryptionKey.generate()
 
 
 class MemoryKeyring(KeyringBackend):
@@ -39,7 +40,8 @@ class MemoryKeyring(KeyringBackend):
 
 @pytest.fixture
 def system_keyring() -> Iterator[MemoryKeyring]:
-    before, backend = keyring.get_keyring(), MemoryKeyring()
+    before = keyring.get_keyring()
+    backend = MemoryKeyring()
     backend.priority = 5
     keyring.set_keyring(backend)
     yield backend

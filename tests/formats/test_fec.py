@@ -24,7 +24,10 @@ BQ→Banque→3→20260901→512000→Banque→→→REL-2026-09→20260901→VI
 BQ→Banque→3→20260901→411000→Adherents→M0042→ACME NUMERIQUE SAS→REL-2026-09→20260901→\
 VIR SEPA RECU ACME NUMERIQUE→0,00→480,00→AA→20260901→20260930→→
 """
-NEW_YEAR, CALLED, PAID, NONE = date(2026, 1, 1), date(2026, 1, 5), date(2026, 9, 1), Decimal(0)
+NEW_YEAR = date(2026, 1, 1)
+CALLED = date(2026, 1, 5)
+PAID = date(2026, 9, 1)
+NONE = Decimal(0)
 OPENING = FecLine(
     book="AN",
     book_name="A nouveaux",

@@ -40,7 +40,8 @@ def test_names_and_subject_decode_to_what_was_written(text: str, at: datetime | 
         name=text, email="a@example.org", subject=text, text="", sender="b@example.org", sender_name=text, at=at
     )
     content = build_eml_bytes(mail)
-    message, written = message_from_bytes(re.sub(rb"\r\n(?= )", b"", content)), " ".join(text.split())
+    message = message_from_bytes(re.sub(rb"\r\n(?= )", b"", content))
+    written = " ".join(text.split())
     assert sorted(message.keys()) == sorted(
         ["From", "To", "Subject", "MIME-Version", "Content-Type", "Content-Transfer-Encoding"]
         + (["Date", "Message-ID"] if at else ["X-Unsent"])
@@ -92,7 +93,8 @@ def test_a_message_id_stored_with_an_accented_domain_is_written_in_ascii() -> No
 
 def test_attachment_and_message_id_add_no_header() -> None:
     file = Attachment(name="a\r\nBcc: x.pdf", content=b"1", kind="application/pdf\r\nBcc: x@evil.example")
-    at, number = datetime(2027, 6, 1, tzinfo=UTC), "<1@example.org>\r\nBcc: x@evil.example"
+    at = datetime(2027, 6, 1, tzinfo=UTC)
+    number = "<1@example.org>\r\nBcc: x@evil.example"
     mail = ComposedMail(name="", email="a@example.org", subject="", text="", attachments=(file,), number=number, at=at)
     parts = list(message_from_bytes(build_eml_bytes(mail)).walk())
     assert not any("Bcc" in part for part in parts)

@@ -41,7 +41,8 @@ def test_a_long_list_is_the_same_read_in_parts(
         with pytest.raises(sandboxed_readers.UnreadableFileError, match=r"Line 400|Ligne 40"):
             open_list_file(file)
         return
-    parsed, whole = open_list_file(file), read_table(file)
+    parsed = open_list_file(file)
+    whole = read_table(file)
     assert parsed.table is not None
     assert isinstance(parsed.table.rows, large_csv_reader.SpooledRows) is is_in_parts
     assert list(parsed.table.rows) == whole.rows

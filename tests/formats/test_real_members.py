@@ -77,7 +77,8 @@ def _is_cell_imported(cell: str, key: str, value: Any) -> bool:
     if isinstance(value, date):
         numbers = list(map(int, re.findall(r"\d+", cell)))
         return {value.year, value.month, value.day} == set(numbers[:3]) if len(numbers) > 1 else value.year in numbers
-    typed, kept = _plain(cell), _plain(value)
+    typed = _plain(cell)
+    kept = _plain(value)
     if key in ("phone", "mobile"):
         return re.sub(r"\D", "", cell)[-9:] == kept[-9:] or kept[-9:] in re.sub(r"\D", "", cell)
     if key in ("state", "country", "civility", "kind", "departement"):
@@ -145,7 +146,8 @@ def _cells(path: Path, columns: list[tuple[str, list[str]]]) -> Iterator[tuple[s
 @pytest.mark.parametrize("folder", ["members", "more-members"])
 def test_the_cells_of_real_lists_arrive_in_their_fields(folder: str) -> None:
     """The mean of the lists is 95 % at least, and no cell is in a wrong field or lost without a word."""
-    shares, lost = [], []
+    shares = []
+    lost = []
     for name, expected in _load_expected(REAL / folder).items():
         cells = list(_cells(REAL / folder / name, expected))
         if not cells:

@@ -180,7 +180,8 @@ def test_cards_read_back_as_written(texts: list[str]) -> None:
 
 
 def test_no_field_of_a_card_is_lost_when_it_is_written() -> None:
-    reached, address = (VCardContactPoint(value="a"),), (VCardAddress(city="Nouméa"),)
+    reached = (VCardContactPoint(value="a"),)
+    address = (VCardAddress(city="Nouméa"),)
     lists = {"emails": reached, "telephones": reached, "addresses": address, "url": "https://exemple.test/a"}
     lists["own"] = (("extra.a; b", "c; d\ne"),)
     card = VCard(**{field.name: lists.get(field.name, f"{field.name}, b; c") for field in fields(VCard)})

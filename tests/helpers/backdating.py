@@ -15,7 +15,8 @@ def on_day(app: Application, day: date) -> Iterator[None]:
     """Set the application's clock to noon of ``day`` until the block ends."""
     clock = app.clock
     assert isinstance(clock, FixedClock)
-    now, clock.instant = clock.instant, datetime.combine(day, time(12), UTC)
+    now = clock.instant
+    clock.instant = datetime.combine(day, time(12), UTC)
     try:
         yield
     finally:

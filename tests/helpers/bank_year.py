@@ -89,14 +89,15 @@ class SimulatedBankYear:
     """Generate members, dues and bank lines. With an odd seed, lines have no payer name or IBAN."""
 
     def __init__(self, seed: int, members: int = 184, lines: int = 400) -> None:
-        self._random, self._has_payer_details, self._ids = Random(seed), seed % 2 == 0, count(1)
-        self.members, self.dues = list[MatchableMember](), list[MatchableDue]()
-        self.typed, self.deposit_slips, self.lessons, self.truths = (
-            list[MatchablePayment](),
-            list[UnmatchedDeposit](),
-            list[PastMatch](),
-            list[ExpectedMatch](),
-        )
+        self._random = Random(seed)
+        self._has_payer_details = seed % 2 == 0
+        self._ids = count(1)
+        self.members = list[MatchableMember]()
+        self.dues = list[MatchableDue]()
+        self.typed = list[MatchablePayment]()
+        self.deposit_slips = list[UnmatchedDeposit]()
+        self.lessons = list[PastMatch]()
+        self.truths = list[ExpectedMatch]()
         self._open_dues: dict[int, list[MatchableDue]] = {}
         self._cheques: list[tuple[date, MatchableMember, MatchableDue]] = []
         groups = self._create_members(members)
@@ -125,11 +126,10 @@ class SimulatedBankYear:
 
     def iter_proposals(self) -> Iterator[tuple[ExpectedMatch, tuple[BankMatchProposal, ...]]]:
         """Yield each expected match with its proposals, month by month, earlier months being matched already."""
-        dues, lessons = {due.id: due for due in (*self.dues, *self.receivables)}, list(self.lessons)
-        payments, deposit_slips = (
-            {payment.id: payment for payment in self.typed},
-            {deposit.id: deposit for deposit in self.deposit_slips},
-        )
+        dues = {due.id: due for due in (*self.dues, *self.receivables)}
+        lessons = list(self.lessons)
+        payments = {payment.id: payment for payment in self.typed}
+        deposit_slips = {deposit.id: deposit for deposit in self.deposit_slips}
         for month in range(1, 13):
             truths = [truth for truth in self.truths if truth.line.booked_on.month == month]
             typed = [payment for payment in payments.values() if (payment.paid_on - _IMPORT_DELAY).month <= month]
@@ -149,7 +149,8 @@ class SimulatedBankYear:
             proposals = propose_matches([truth.line for truth in truths], context)
             for truth in truths:
                 yield truth, proposals[truth.line.id]
-                line, first = truth.line, truth.shares[0]
+                line = truth.line
+                first = truth.shares[0]
                 parties = tuple(share.party_id for share in truth.shares if share.party_id and not share.counterpart)
                 for share in truth.shares:
                     if share.receivable_id:
@@ -180,7 +181,8 @@ class SimulatedBankYear:
         for name in sorted(names):
             person = f"{random.choice(_FIRST_NAMES)} {random.choice(_STEMS)}ier"
             self.members.append(MatchableMember(next(self._ids), name.strip(), people=(person,)))
-        groups, chosen = [], iter(random.sample(range(members), members))
+        groups = []
+        chosen = iter(random.sample(range(members), members))
         for _group in range(members // 30):
             indexes = [next(chosen) for _index in range(random.choice((2, 3)))]
             holding = MatchableMember(next(self._ids), f"{random.choice(_STEMS)}or Participations")
@@ -191,7 +193,8 @@ class SimulatedBankYear:
                 )
             groups.append((payer, [self.members[index] for index in indexes]))
         for rank, member in enumerate(self.members, 1):
-            amount, is_behind = Decimal(random.choice(_AMOUNTS)), random.random() < 0.08
+            amount = Decimal(random.choice(_AMOUNTS))
+            is_behind = random.random() < 0.08
             both = [
                 MatchableDue(next(self._ids), member.id, f"COT-{year}-{rank:04d}", year, date(year, 1, 4), left)
                 for year, left in ((YEAR - 1, amount * is_behind), (YEAR, amount))
@@ -223,7 +226,8 @@ class SimulatedBankYear:
 
     def _random_label(self, due: MatchableDue) -> tuple[str, str]:
         """Return a transfer label for a due, and the name of the behaviour it simulates."""
-        rank, draw = int(due.reference[-4:]), self._random.random()
+        rank = int(due.reference[-4:])
+        draw = self._random.random()
         if draw < 0.45:
             return due.reference.replace("-", self._random.choice(("-", "-", " ", ""))), "reference"
         if draw < 0.53:
@@ -246,9 +250,13 @@ class SimulatedBankYear:
             self._add("group one by one", self._random_date(), payer, label, _full_share(due))
 
     def _pay(self, member: MatchableMember) -> None:
-        random, day, dues = self._random, self._random_date(), self._open_dues[member.id]
+        random = self._random
+        day = self._random_date()
+        dues = self._open_dues[member.id]
         self._maybe_add_past_match(member, [member])
-        due, draw, later = dues[0], random.random(), day + timedelta(days=random.randint(10, 60))
+        due = dues[0]
+        draw = random.random()
+        later = day + timedelta(days=random.randint(10, 60))
         label, habit = self._random_label(due)
         if len(dues) > 1 and draw < 0.5:
             self._add("two years at once", day, member, label, *map(_full_share, dues))
@@ -299,13 +307,16 @@ class SimulatedBankYear:
 
     def _deposit(self) -> None:
         """Deposit the cheques three at a time; one in fifteen bounces."""
-        random, cheques = self._random, sorted(self._cheques)
+        random = self._random
+        cheques = sorted(self._cheques)
         for index in range(0, len(cheques), 3):
             paid = [
                 self._record_payment(*cheque, str(random.randint(10**6, 10**7)))
                 for cheque in cheques[index : index + 3]
             ]
-            day, total, rank = paid[-1].paid_on, sum((payment.amount for payment in paid), Decimal(0)), index // 3 + 1
+            day = paid[-1].paid_on
+            total = sum((payment.amount for payment in paid), Decimal(0))
+            rank = index // 3 + 1
             self.deposit_slips.append(
                 UnmatchedDeposit(next(self._ids), f"REM-{YEAR}-{rank:03d}", day, total, len(paid))
             )
@@ -325,7 +336,8 @@ class SimulatedBankYear:
         """Add places and sponsors' invoices, many of them for the very amount of the payer's dues."""
         random = self._random
         for rank, member in enumerate(random.sample(self.members, len(self.members) // 5), 1):
-            day, is_place = self._random_date(), rank % 3 > 0
+            day = self._random_date()
+            is_place = rank % 3 > 0
             amount = random.choice((self._open_dues[member.id][-1].left, Decimal(35 if is_place else 1500)))
             invoice, key = ("", CategoryKey.EVENTS) if is_place else (f"FAC-{YEAR}-{rank:04d}", CategoryKey.SPONSORING)
             owed = MatchableDue(
@@ -355,7 +367,8 @@ class SimulatedBankYear:
                 build_category_share(Decimal(amount), heading),
             )
         while len(self.truths) < lines:
-            member, draw = random.choice(self.members), random.random()
+            member = random.choice(self.members)
+            draw = random.random()
             if draw < 0.45:
                 label, amount, heading = random.choice(
                     (

@@ -61,7 +61,9 @@ class Browser:
             bufsize=0,
             start_new_session=True,
         )
-        self._numbers, self._buffer, self._session = count(1), b"", ""
+        self._numbers = count(1)
+        self._buffer = b""
+        self._session = ""
         self.errors: list[str] = []
 
     def open(self, link: str) -> None:
@@ -81,7 +83,8 @@ class Browser:
 
     def send_command(self, method: str, **params: Any) -> Any:
         """Send a DevTools command and return its result."""
-        number, session = next(self._numbers), self._session and not method.startswith("Target.")
+        number = next(self._numbers)
+        session = self._session and not method.startswith("Target.")
         request = {
             "id": number,
             "method": method,

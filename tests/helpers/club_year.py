@@ -15,7 +15,9 @@ from tests.helpers.backdating import on_day
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 
-FIRST_DAY, PAY_DAY, LATER_DAY = date(2025, 9, 1), date(2025, 10, 6), date(2026, 3, 12)
+FIRST_DAY = date(2025, 9, 1)
+PAY_DAY = date(2025, 10, 6)
+LATER_DAY = date(2026, 3, 12)
 
 
 def find_category(app: Application, key: CategoryKey) -> int:
@@ -47,7 +49,8 @@ def settle_debt(app: Application, receivable_id: int, amount: str, on: date, **f
 
 def enter_club_year(app: Application) -> None:
     """Create the club in an empty file and enter the year."""
-    cheque, cash_method = PaymentMethod.CHEQUE, PaymentMethod.CASH
+    cheque = PaymentMethod.CHEQUE
+    cash_method = PaymentMethod.CASH
     with on_day(app, PAY_DAY):
         rates = create_club(app)
         bank, cash, savings = (

@@ -12,7 +12,8 @@ from secretariat.core.encryption import EncryptionKey
 from secretariat.db.file_encryption import change_file_key
 from secretariat.db.raw_sqlite import read_file_key
 
-PAGE_SIZE, _RESERVED = 4_096, 80
+PAGE_SIZE = 4_096
+_RESERVED = 80
 FILE_KINDS = ("plain", "encrypted")
 
 
@@ -33,10 +34,12 @@ def copy_as(source: Path, target: Path, kind: str) -> Path:
 
 def read_clear_pages(file: Path) -> bytes:
     """Return the bytes of a file, decrypted if need be, at their offsets; the very first ones are meaningless."""
-    content, key = file.read_bytes(), read_file_key(file)
+    content = file.read_bytes()
+    key = read_file_key(file)
     if key is None:
         return content
-    cipher, clear = algorithms.AES(bytes.fromhex(key.sqlcipher_key[2:66])), b""
+    cipher = algorithms.AES(bytes.fromhex(key.sqlcipher_key[2:66]))
+    clear = b""
     for start in range(0, len(content), PAGE_SIZE):
         end = start + PAGE_SIZE - _RESERVED
         clear += Cipher(cipher, modes.CBC(content[end : end + 16])).decryptor().update(content[start:end])

@@ -68,7 +68,8 @@ class DeclaredDependencies(_ViolationList):
     def iter_violations(self, graph: ImportGraph) -> Iterator[str]:
         yield from _iter_cycles({name: set(feature.depends_on) for name, feature in get_features().items()})
         for importer, imported in _iter_imports(graph):
-            source, target = find_feature(importer), find_feature(imported)
+            source = find_feature(importer)
+            target = find_feature(imported)
             if target is None or source is target:
                 continue
             if target.is_optional:

@@ -15,7 +15,8 @@ from email.policy import default
 from pathlib import Path
 
 CERTIFICATE = Path(__file__).with_name("localhost.pem")  # includes its test-only key
-USER, PASSWORD = "secretariat@asso.example", "clé à molette"
+USER = "secretariat@asso.example"
+PASSWORD = "clé à molette"
 
 
 @dataclass
@@ -45,7 +46,8 @@ class MailServer(socketserver.ThreadingTCPServer):
 
     def __init__(self, behaviour: SmtpBehaviour, *, is_wrapped: bool) -> None:
         super().__init__(("127.0.0.1", 0), _SmtpHandler)
-        self.behaviour, self.is_wrapped = behaviour, is_wrapped
+        self.behaviour = behaviour
+        self.is_wrapped = is_wrapped
         self.context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         self.context.load_cert_chain(CERTIFICATE)
         self.accepted: list[tuple[str, bytes]] = []
@@ -82,7 +84,9 @@ class _SmtpHandler(socketserver.StreamRequestHandler):
         if self.server.is_wrapped:
             self._encrypt()
         self._reply("220 localhost")
-        self._recipient, self._is_authenticated, self._sent = "", False, 0
+        self._recipient = ""
+        self._is_authenticated = False
+        self._sent = 0
         while line := self.rfile.readline():
             command = line.decode().strip()
             if not self._answer(command, *command.upper().split()[:1]):
@@ -90,7 +94,8 @@ class _SmtpHandler(socketserver.StreamRequestHandler):
 
     def _encrypt(self) -> None:
         self.request = self.server.context.wrap_socket(self.request, server_side=True)
-        self.rfile, self.wfile = self.request.makefile("rb"), self.request.makefile("wb", 0)
+        self.rfile = self.request.makefile("rb")
+        self.wfile = self.request.makefile("wb", 0)
 
     def _reply(self, text: str) -> bool:
         self.server.reply_count += 1
@@ -136,7 +141,8 @@ class _SmtpHandler(socketserver.StreamRequestHandler):
         return verb != "QUIT"
 
     def _receive_message(self) -> bool:
-        server, behaviour = self.server, self.server.behaviour
+        server = self.server
+        behaviour = self.server.behaviour
         with server.lock:
             rank = server.texts
             server.texts += 1

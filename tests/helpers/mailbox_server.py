@@ -57,7 +57,8 @@ class _ImapHandler(socketserver.StreamRequestHandler):
     def handle(self) -> None:
         self.server.connection_count += 1
         self.request = self.server.context.wrap_socket(self.request, server_side=True)
-        self.rfile, self.wfile = self.request.makefile("rb"), self.request.makefile("wb")
+        self.rfile = self.request.makefile("rb")
+        self.wfile = self.request.makefile("wb")
         self._is_authenticated = self._is_open = False
         self._reply("* OK localhost")
         while line := self.rfile.readline().decode().strip():

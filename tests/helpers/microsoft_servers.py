@@ -151,7 +151,8 @@ def microsoft_servers(monkeypatch: pytest.MonkeyPatch) -> Iterator[FakeMicrosoft
     mounted = DispatcherMiddleware(NotFound(), {_PROVIDER_PATH: provider})
     login = make_server("127.0.0.1", 0, mounted, threaded=True, request_handler=_QuietHandler, ssl_context=context)
     graph = ThreadingHTTPServer(("127.0.0.1", 0), _GraphHandler)
-    graph.socket, graph.microsoft = context.wrap_socket(graph.socket, server_side=True), microsoft
+    graph.socket = context.wrap_socket(graph.socket, server_side=True)
+    graph.microsoft = microsoft
     monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
     monkeypatch.setenv("no_proxy", "localhost")
     monkeypatch.setattr(credentials, "_session_passwords", {})

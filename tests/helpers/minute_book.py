@@ -50,7 +50,9 @@ def seal_in_legacy_format(app: Application, meeting_id: int) -> None:
             secretary="B",
         )
     )
-    draft, facts, today = app.meetings.minutes_draft(meeting_id), app.minutes.facts(meeting_id), app.today
+    draft = app.meetings.minutes_draft(meeting_id)
+    facts = app.minutes.facts(meeting_id)
+    today = app.today
     with app.store.write("Sealed") as unit:
         meeting = unit.get(Meeting, meeting_id)
         minutes = unit.session.scalars(select(MeetingMinutes).where(MeetingMinutes.meeting_id == meeting_id)).one()
@@ -70,7 +72,8 @@ def seal_in_legacy_format(app: Application, meeting_id: int) -> None:
                 "facts": build_meeting_snapshot(unit.session, meeting),
             }
         )
-        fingerprint, pdf = compute_chain_fingerprint("", content), io.BytesIO()
+        fingerprint = compute_chain_fingerprint("", content)
+        pdf = io.BytesIO()
         write_minutes(pdf, replace(build_full_minutes(draft, facts), mark=f"Registre n° 1 · SHA-256 {fingerprint}"))
         digest = store_attachment(unit.session, pdf.getvalue(), file_name="0001.pdf", media_type="application/pdf")
         unit.add(

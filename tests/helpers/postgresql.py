@@ -46,7 +46,8 @@ def run_server(bin_folder: Path, prepare: Callable[[Path], dict[str, str]] | Non
     if os.geteuid() == 0:  # PostgreSQL refuses to be started by root
         shutil.chown(folder, "postgres")
         as_user += ["--reuid", "postgres", "--regid", "postgres", "--clear-groups"]
-    data, log = folder / "data", folder / "log"
+    data = folder / "data"
+    log = folder / "log"
     try:
         create = [
             bin_folder / "initdb",

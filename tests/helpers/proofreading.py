@@ -32,13 +32,12 @@ def proofread_letter(text: Correspondence, addressee: Addressee, page_count: int
 
     Pages after ``page_count`` are blank forms and are not checked.
     """
-    email, pages = text.build_letter(addressee, by_email=True), io.BytesIO()
+    email = text.build_letter(addressee, by_email=True)
+    pages = io.BytesIO()
     text.write_pages(pages, (addressee,), ())
     printed = extract_pdf_text(pages.getvalue(), page_count)
-    plain, web = (
-        render_letter_text(email),
-        html.unescape(re.sub(r"<style.*?</style>|<[^>]+>", " ", render_letter_html(email))),
-    )
+    plain = render_letter_text(email)
+    web = html.unescape(re.sub(r"<style.*?</style>|<[^>]+>", " ", render_letter_html(email)))
     lines = [
         _COLUMNS.sub(" ", line) if len(_COLUMNS.findall(line)) > 1 or " " * 4 in line else line
         for line in plain.partition("\n-- \n")[0].split("\n")

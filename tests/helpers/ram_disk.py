@@ -6,7 +6,8 @@ import os
 import shutil
 from pathlib import Path
 
-_RAM_DISK, _MIN_FREE_BYTES = Path("/dev/shm"), 4 << 30
+_RAM_DISK = Path("/dev/shm")
+_MIN_FREE_BYTES = 4 << 30
 
 
 def find_ram_disk() -> Path | None:

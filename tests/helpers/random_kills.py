@@ -33,7 +33,11 @@ from tests.helpers.tables import dump_tables
 from tests.helpers.writer_process import PROCESSES
 
 Step = Callable[[Application], object]
-BEFORE, READING, WRITING, COMMITTING, AFTER = "before", "reading", "writing", "committing", "after"
+BEFORE = "before"
+READING = "reading"
+WRITING = "writing"
+COMMITTING = "committing"
+AFTER = "after"
 _DURING = (READING, WRITING, COMMITTING)
 _CHILDREN = get_context("fork") if "fork" in get_all_start_methods() else PROCESSES
 
@@ -65,7 +69,9 @@ def kill_during(steps: Sequence[Step], model: Path, times: int, look: Step = _ta
 def _run_kill_rounds(steps: Sequence[Step], model: Path, times: int, look: Step) -> str:
     """Run the kills from a windowless process, after one normal run so that its forks start warm."""
     share_compiled_statements()
-    rng, kill_counts, snapshots = random.Random(13), Counter[str](), list[object]()
+    rng = random.Random(13)
+    kill_counts = Counter[str]()
+    snapshots = list[object]()
     app = open_with_fixed_clock(_copy(model))
     for step in steps:
         snapshots.append(look(app))
@@ -76,7 +82,8 @@ def _run_kill_rounds(steps: Sequence[Step], model: Path, times: int, look: Step)
     durations = _measure_stages(_copy(model), steps)
     while sum(kill_counts[stage] for stage in _DURING) < times:
         assert kill_counts.total() < 10 * times + 50, f"the ends miss the work: {kill_counts}"
-        file, rank = _copy(model), rng.randrange(len(durations))
+        file = _copy(model)
+        rank = rng.randrange(len(durations))
         finished, stage = _run_and_kill(file, steps, rank, durations[rank] * rng.random())
         app = open_with_fixed_clock(file)
         assert (app.store.check_integrity(), app.store.is_altered) == ("ok", False)
@@ -130,7 +137,8 @@ def _run_and_kill(file: Path, steps: Sequence[Step], rank: int, seconds: float) 
 
 
 def _work(file: Path, steps: Sequence[Step], pipe: Connection) -> None:
-    finished, current_stage = 0, BEFORE
+    finished = 0
+    current_stage = BEFORE
 
     def begin(stage: str) -> None:
         nonlocal current_stage

@@ -254,7 +254,8 @@ board_meeting | Réunions | quel que soit le nombre de présents ; 8 jours aprè
 
 def fill_blanks(line: FillInSentence, words: str) -> dict[str, BlankValue]:
     """Return the blank values that match the French phrases, in order; other blanks keep their defaults."""
-    filled, left = line.default_values(), list(line.blanks)
+    filled = line.default_values()
+    left = list(line.blanks)
     for word in words.split(" ; "):
         candidates = ((key, value) for key in left for value in line.blanks[key].options or [(word,)])
         key, filled[key] = next(

@@ -164,7 +164,8 @@ def write_archive(file: Path, *, members: int, years: int) -> None:
 
 class _Archive:
     def __init__(self, unit: WriteUnit, members: int) -> None:
-        self._unit, self._rng = unit, random.Random(SEED)
+        self._unit = unit
+        self._rng = random.Random(SEED)
         self._persons = people(2 * members)
         # Keep searched words out of random names, so that a partial name has one right answer.
         searched_words = {word for name, *_facts in _FIXED_MEMBERS.values() for word in split_words(name)[:2]} - {
@@ -182,8 +183,11 @@ class _Archive:
         return f"+33{start}{self._rng.randrange(10**6):06d}"
 
     def add_members(self) -> None:
-        unit, rng = self._unit, self._rng
-        firms, persons, contacts = [], [], []
+        unit = self._unit
+        rng = self._rng
+        firms = []
+        persons = []
+        contacts = []
         for index, drawn in enumerate(self._firms):
             usual = tuple(
                 (name, rng.choice(("Gérant", "Directrice", "Comptable")), self._phone("612"), "")
@@ -223,7 +227,8 @@ class _Archive:
         return f"{rng.choice(self._persons[:40])} {rng.choice(_VERBS)} {rng.choice(_MATTERS)}. {end}"
 
     def add_meetings(self, years: int) -> None:
-        unit, rng = self._unit, self._rng
+        unit = self._unit
+        rng = self._rng
         body = unit.add(Committee(kind=CommitteeKind.COMMISSION, name="Commission des usages")).id
         held = [
             (date(year, month, 13 + shift), kind, title)
@@ -252,7 +257,9 @@ class _Archive:
                 for index, (day, kind, title) in enumerate(held)
             ],
         )
-        minutes, items, decisions = [], [], []
+        minutes = []
+        items = []
+        decisions = []
         for id_, sentence in zip(reversed(ids), (*[""] * 6, *_FIXED_SENTENCES, *[""] * len(ids)), strict=False):
             parts = []
             for position, point in enumerate(_POINTS, 1):
@@ -277,7 +284,9 @@ class _Archive:
 
     def add_activity(self, years: int) -> None:
         """Add events, and for each member two notes and payments within the last three years."""
-        unit, rng, ids = self._unit, self._rng, self._ids
+        unit = self._unit
+        rng = self._rng
+        ids = self._ids
 
         def random_instant(within: int = years) -> datetime:
             return datetime.combine(LAST_DAY, time(8), UTC) - timedelta(days=rng.randrange(365 * within))

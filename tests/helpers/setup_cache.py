@@ -34,7 +34,8 @@ def cached_setup(prepare: Callable[P, R]) -> Callable[P, R]:
     @wraps(prepare)
     def run_or_restore(*arguments: P.args, **named: P.kwargs) -> R:
         app: Any = arguments[0]
-        store, clock = app.store, app.store.clock
+        store = app.store
+        clock = app.store.clock
         is_own_server = store.is_server and store.engine.url.database != NAME
         if store.has_written or is_own_server or not isinstance(clock, FixedClock):
             return prepare(*arguments, **named)
@@ -66,7 +67,8 @@ def build_file_once(folders: pytest.TempPathFactory, name: str, make: Callable[[
     )
     folder = Path(shared, f"made-{name}")
     folder.mkdir(exist_ok=True)
-    file, done_marker = folder / "demo.secretariat", folder / "whole"
+    file = folder / "demo.secretariat"
+    done_marker = folder / "whole"
     with closing(sqlite3.connect(folder / "lock", timeout=600)) as lock:
         lock.execute("BEGIN EXCLUSIVE")
         if not done_marker.exists():
@@ -78,7 +80,8 @@ def build_file_once(folders: pytest.TempPathFactory, name: str, make: Callable[[
 
 def cache_migrated_schema() -> None:
     """Patch migration so that only the first new file is migrated and later ones are copied from it."""
-    real_migrate, real_scripts = migrate.migrate, migrate.get_migrations_folder
+    real_migrate = migrate.migrate
+    real_scripts = migrate.get_migrations_folder
     snapshots: list[RestoreSnapshot] = []
 
     def migrate_or_restore(engine: Engine, before: Callable[[], None] | None = None, *, name: str = "") -> None:

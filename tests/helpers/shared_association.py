@@ -26,7 +26,8 @@ class Volunteer:
         self.settings = Settings(actor=name, seat=name)
         self.file = Path()
         self.app: Application = None  # type: ignore[assignment]
-        self._home, self._monkeypatch = folder / name, monkeypatch
+        self._home = folder / name
+        self._monkeypatch = monkeypatch
 
     def __enter__(self) -> Volunteer:
         self.activate()

@@ -103,7 +103,8 @@ class Computer:
     """Hold one volunteer's computer: its settings folder, its view of the shared folder and its clock."""
 
     def __init__(self, name: str, root: Path) -> None:
-        self.name, self.home = name, root / name
+        self.name = name
+        self.home = root / name
         self.folder = self.home / "Partage"
         self.home.mkdir()
         self.now = datetime(2026, 9, 1, 9, tzinfo=UTC)
@@ -132,7 +133,8 @@ class Computer:
         except InfrastructureError:
             assert self.local_file is None, "only a computer that has no file yet may fail to open"
             return
-        self.shared, self.local_file = shared, shared.local_file
+        self.shared = shared
+        self.local_file = shared.local_file
         with raw_connection(self.local_file, mode="rw") as connection:
             connection.execute("PRAGMA journal_mode=WAL")
         versions = set(list_version_files(self.local_file))
@@ -177,7 +179,8 @@ class Computer:
     def write(self, item: str, *, is_automatic: bool = False, then: Callable[[], None] = lambda: None) -> None:
         """Commit an action as the store does; ``then`` is called while its write-ahead log is still open."""
         assert self.local_file is not None
-        at, message = f"{self.now:%Y-%m-%d %H:%M:%S.%f}", "" if is_automatic else "Added: {item}"
+        at = f"{self.now:%Y-%m-%d %H:%M:%S.%f}"
+        message = "" if is_automatic else "Added: {item}"
         with raw_connection(self.local_file, mode="rw") as connection:
             connection.execute("BEGIN IMMEDIATE")
             invalidate_checksum(connection.execute, self.local_file)
@@ -201,7 +204,8 @@ class History:
     """Play one history, then let everything settle and check that no work vanished without a word."""
 
     def __init__(self, seed: int, root: Path) -> None:
-        self.random, self.root = random.Random(seed), root
+        self.random = random.Random(seed)
+        self.root = root
         self.is_network = seed % 4 == 0
         self.takeover_rate = self.random.choice((0, 0.3, 1))
         self.computers = [Computer(name, root) for name in ("Marie", "Paul", "Inès")]
@@ -256,7 +260,8 @@ class History:
             self._synchronise(computer, share=1)
 
     def _act(self, computer: Computer, item: str) -> None:
-        draw, shared = self.random.random(), computer.shared
+        draw = self.random.random()
+        shared = computer.shared
         if draw < 0.08:
             self._set_online(computer, not computer.is_online)
         elif draw < 0.12:
@@ -379,7 +384,9 @@ class History:
         for name in sorted(files.keys() | self.cloud.keys() | computer.synchronised.keys()):
             if self.random.random() >= share:
                 continue
-            mine, base, theirs = files.get(name), computer.synchronised.get(name), self.cloud.get(name)
+            mine = files.get(name)
+            base = computer.synchronised.get(name)
+            theirs = self.cloud.get(name)
             if name in computer.incomplete and base is not None and mine == base[: len(base) // 2]:
                 mine = base
             computer.incomplete.discard(name)

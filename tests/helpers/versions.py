@@ -20,7 +20,8 @@ from tests.helpers.cli.runner import Run
 def create_small_association(run: Run, folder: Path) -> Path:
     """Create ``asso.secretariat`` with one member, in a new folder."""
     folder.mkdir()
-    file, members = folder / "asso.secretariat", folder.parent / "members.csv"
+    file = folder / "asso.secretariat"
+    members = folder.parent / "members.csv"
     members.write_text("Raison sociale\nAtelier Un\n", encoding="utf-8")
     assert run("new", file, "--name", "Essai").code == run("--db", file, "members", "import", members).code == 0
     return file

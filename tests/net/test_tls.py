@@ -23,7 +23,8 @@ def install_antivirus_certificate(
     server: MailServer, folder: Path, *, name: str = "localhost", last_year: int = 2200
 ) -> Path:
     """Give the server a certificate from an authority whose constraints are not critical; return the authority."""
-    authority_key, key = ec.generate_private_key(ec.SECP256R1()), ec.generate_private_key(ec.SECP256R1())
+    authority_key = ec.generate_private_key(ec.SECP256R1())
+    key = ec.generate_private_key(ec.SECP256R1())
     issuer = x509.Name.from_rfc4514_string("CN=Mail Shield Root,O=Antivirus")
     builder = x509.CertificateBuilder().issuer_name(issuer).not_valid_before(datetime(2000, 1, 1, tzinfo=UTC))
     authority = (

@@ -156,12 +156,14 @@ def test_a_list_breaks_no_word_beside_an_empty_column() -> None:
 
 def test_a_list_of_more_than_nine_thousand_cells_has_its_objects_where_it_says() -> None:
     """The journal of a year: its numbers went from two digits to three, and strict readers lost their place."""
-    columns, file = tuple(PdfColumn(title="A") for _column in range(9)), io.BytesIO()
+    columns = tuple(PdfColumn(title="A") for _column in range(9))
+    file = io.BytesIO()
     write_listing(file, PrintedList(letterhead=HEAD, title="A", columns=columns, rows=[["1"] * 9] * 950))
     packets = list(re.finditer(rb"/First (\d+)/Filter/FlateDecode/Length \d+>>stream\n", file.getvalue()))
     assert len(packets) > 9
     for packet in packets:
-        text, first = zlib.decompressobj().decompress(file.getvalue()[packet.end() :]), int(packet[1])
+        text = zlib.decompressobj().decompress(file.getvalue()[packet.end() :])
+        first = int(packet[1])
         assert {text[first + int(offset) - 1] for offset in text[:first].split()[1::2]} == {ord("\n")}
 
 

@@ -62,7 +62,8 @@ def test_a_pdf_prints_addresses_and_tags_its_links_and_nested_lists() -> None:
 
 
 def test_a_word_document_uses_real_styles_lists_links_and_page_numbers() -> None:
-    file, head = io.BytesIO(), Letterhead(name="Club\x0b", logo=build_photo("CMYK"))
+    file = io.BytesIO()
+    head = Letterhead(name="Club\x0b", logo=build_photo("CMYK"))
     write_docx(file, WordDocument(letterhead=head, title="Essai\x00", body=TEXT, images={"photo": build_photo()}))
     document: Any = docx.Document(file)
     paragraphs = [paragraph for paragraph in document.paragraphs if paragraph.text]

@@ -36,7 +36,8 @@ def test_an_open_list_does_not_keep_the_keys_that_record(
     qtbot: QtBot, hands: SimulatedUser, words: list[str] | QStringListModel, key: str
 ) -> None:
     """The cheque was not recorded, and the next name was typed behind its bank."""
-    form, field = FormWidget(), QLineEdit()
+    form = FormWidget()
+    field = QLineEdit()
     form.add("bank", "Banque", field)
     form.add("reference", "Référence", QLineEdit())
     qtbot.addWidget(form)
@@ -52,10 +53,12 @@ def test_an_open_list_does_not_keep_the_keys_that_record(
 
 @pytest.mark.parametrize("key", ["Ctrl+K", "F1", "Alt+Left"])
 def test_an_open_list_does_not_keep_the_shortcuts_of_the_window(qtbot: QtBot, hands: SimulatedUser, key: str) -> None:
-    form, field = FormWidget(), QLineEdit()
+    form = FormWidget()
+    field = QLineEdit()
     form.add("bank", "Banque", field)
     qtbot.addWidget(form)
-    action, done = QAction(form), list[bool]()
+    action = QAction(form)
+    done = list[bool]()
     action.setShortcut(key)
     action.triggered.connect(lambda: done.append(True))
     form.addAction(action)

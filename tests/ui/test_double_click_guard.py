@@ -66,7 +66,8 @@ def begin_payment(campaign: SeasonView, hands: SimulatedUser) -> PaymentDialog:
 
 def test_a_double_click_records_one_payment(opened: MainWindow, campaign: SeasonView, hands: SimulatedUser) -> None:
     """DUES-01"""
-    before, row = recorded(opened), chosen(campaign)
+    before = recorded(opened)
+    row = chosen(campaign)
     dialog = begin_payment(campaign, hands)
     hands.double_click(dialog.record)
     assert sorted(recorded(opened)) == sorted([*before, (row.party_id, Decimal(100))])
@@ -129,7 +130,8 @@ def test_clicking_again_and_again_while_the_computer_is_slow_records_once(
     opened: MainWindow, campaign: SeasonView, hands: SimulatedUser
 ) -> None:
     """DUES-01"""
-    before, row = recorded(opened), chosen(campaign)
+    before = recorded(opened)
+    row = chosen(campaign)
     dialog = begin_payment(campaign, hands)
     with hands.slow_computer():
         for _impatient in range(3):

@@ -354,11 +354,14 @@ def edit_in_bodies(which: str) -> Open:
 
         def edit(view: Any) -> None:
             if which == "hours":
-                rows, open_row = view.hours.model.rows, view._open_hours
+                rows = view.hours.model.rows
+                open_row = view._open_hours
             elif which == "mandates":
-                rows, open_row = view._loaded.mandates, view._open_mandate
+                rows = view._loaded.mandates
+                open_row = view._open_mandate
             else:
-                rows, open_row = view._loaded.committees, view._open_committee
+                rows = view._loaded.committees
+                open_row = view._open_committee
             edited_rows.append(rows[0])
             open_row(rows[0])
 
@@ -369,7 +372,8 @@ def edit_in_bodies(which: str) -> Open:
 
 
 def edit_tender(window: MainWindow) -> int:
-    app, page = an_application(window), window.page("newsletter")
+    app = an_application(window)
+    page = window.page("newsletter")
     window.go_to(NewsletterRoute())
     if not app.service(NewsletterService).issue().tenders:
         app.service(NewsletterService).save_tender(
@@ -773,7 +777,8 @@ def _an_amendment(here: MinutesLocation) -> None:
 
 
 def _an_expense(window: MainWindow) -> None:
-    app, view = window.context.opened, show_awarded_grant(window)
+    app = window.context.opened
+    view = show_awarded_grant(window)
     if not view.dossier.detail.costs:  # the year's first expenses are paid in April
         shares = ((view.row.action, 60), ("Salon du numérique", 25))
         expense_id = book(app, -900, CategoryKey.SALARIES, view.row.today)
@@ -1115,7 +1120,8 @@ def test_every_command_of_the_window_says_what_it_was_typed_over() -> None:
 
 
 def test_a_place_that_a_colleague_marked_paid_meanwhile_is_asked_about(opened: MainWindow) -> None:
-    app, answers = an_application(opened), [False, True]
+    app = an_application(opened)
+    answers = [False, True]
     opened.context.ask = lambda *_given, **_more: answers.pop(0)
     actions, detail, _row = show_priced_registration(opened)
     row = next(row for row in detail.registrations if row.left >= 15)

@@ -194,7 +194,8 @@ def test_a_form_that_is_sent_twice_records_once(
 ) -> None:
     app = opened.context.app
     assert app is not None
-    today, unseen = app.clock.today(str(app.zone)), money_fields(tab)
+    today = app.clock.today(str(app.zone))
+    unseen = money_fields(tab)
     for form_source, opener in ALL_OPENERS[tab]:
         show_first_page(opened, tab.partition(",")[0])
         settle(opened)
@@ -312,7 +313,8 @@ def test_what_is_recorded_once_its_form_was_left_is_no_draft(
     opened: MainWindow, hands: SimulatedUser, tab: str
 ) -> None:
     """Whoever sent a form and left it before the answer found it again as a draft, and recorded it twice."""
-    app, drafts = opened.context.app, opened.context.drafts
+    app = opened.context.app
+    drafts = opened.context.drafts
     assert app is not None
     recorded = 0
     for form_source, opener in OPENERS[tab]:

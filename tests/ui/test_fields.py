@@ -172,7 +172,8 @@ def test_hours_are_understood_and_move_by_a_quarter(qtbot: QtBot, app_theme: The
 
 
 def test_a_postcode_fills_its_only_town(qtbot: QtBot, app_theme: Theme) -> None:
-    code, town = QLineEdit(), QLineEdit()
+    code = QLineEdit()
+    town = QLineEdit()
     qtbot.addWidget(code)
     qtbot.addWidget(town)
     CommuneCompleter(code, town, {"43100": ["Brioude"], "63000": ["Clermont-Ferrand", "Autre"]}.get)  # type: ignore[arg-type]
@@ -358,7 +359,8 @@ def test_drafts_are_handed_over_to_be_kept(app_theme: Theme) -> None:
 
 
 def test_drafts_survive_a_crash_and_stay_with_their_association(tmp_path: Path) -> None:
-    mine, other = tmp_path / "drafts" / "mine.json", tmp_path / "drafts" / "other.json"
+    mine = tmp_path / "drafts" / "mine.json"
+    other = tmp_path / "drafts" / "other.json"
     drafts = FormDrafts()
     drafts.use_file(mine)
     drafts.save("member:12", {"name": "Œuvre d’été"})

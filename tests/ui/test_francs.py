@@ -107,7 +107,8 @@ def test_no_screen_shows_a_decimal_or_a_euro(opened: MainWindow) -> None:
 
 
 def _iter_documents(app: Application) -> Iterator[tuple[str, bytes]]:
-    year, write = app.dues.campaign_detail().campaigns[0].year, app.dues_letters
+    year = app.dues.campaign_detail().campaigns[0].year
+    write = app.dues_letters
     note, invoice = (row.id for row in app.service(InvoicesService).invoices().rows[1:])
     for letters in (
         write.prepare_calls(year),

@@ -36,7 +36,9 @@ def test_accents_and_capitals_arrive(opened: MainWindow, hands: SimulatedUser) -
 
 def test_clocks_ring_in_their_order_without_waiting(opened: MainWindow, hands: SimulatedUser) -> None:
     rung: list[str] = []
-    late, soon, often = QTimer(opened), QTimer(opened), QTimer(opened)
+    late = QTimer(opened)
+    soon = QTimer(opened)
+    often = QTimer(opened)
     for timer, name, ms in ((late, "late", 60_000), (soon, "soon", 20_000), (often, "often", 25_000)):
         timer.timeout.connect(lambda name=name: rung.append(name))
         timer.setSingleShot(timer is not often)

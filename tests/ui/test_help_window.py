@@ -110,7 +110,8 @@ def test_an_empty_screen_links_to_its_page(club: MainWindow) -> None:
 
 def test_the_page_of_a_feature_is_listed_and_found_only_while_it_is_on(club: MainWindow) -> None:
     club.show_help()
-    guide, title = club.help_window, "Importer un relevé bancaire"
+    guide = club.help_window
+    title = "Importer un relevé bancaire"
     for is_on in (True, False):
         club.context.opened.association.set_feature_enabled("bank", is_on)
         settle(club)

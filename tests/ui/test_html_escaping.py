@@ -192,7 +192,8 @@ def test_a_pasted_page_brings_its_words_and_nothing_that_it_names(app_theme: obj
 @pytest.mark.usefixtures("qtbot")
 def test_an_ampersand_in_a_name_is_a_letter() -> None:
     name = "Abeille & Fils"
-    push_button, menu = button(name), PlainMenu()
+    push_button = button(name)
+    menu = PlainMenu()
     for shown in (name, f"{name} & Cie"):
         push_button.setText(shown)
         assert push_button.text() == shown

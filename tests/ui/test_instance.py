@@ -178,7 +178,8 @@ def test_a_window_that_is_closing_lets_the_next_start_take_its_place(
 ) -> None:
     first = start("open", files[0])
     qtbot.waitUntil(lambda: load_settings().last_file == str(files[0]))
-    quitting, second = start("--quit"), start("open", files[1])
+    quitting = start("--quit")
+    second = start("open", files[1])
     assert quitting.wait(LIMIT_S) == 0
     assert first.wait(LIMIT_S) == 0
     if second.poll() is None:

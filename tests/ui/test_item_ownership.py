@@ -55,7 +55,8 @@ def layout_item_wrappers() -> list[QWidgetItem]:
 
 
 def test_show_added_leaves_no_wrapper_behind_a_deleted_widget(qtbot: QtBot) -> None:
-    host, label = QWidget(), QLabel("Budget")
+    host = QWidget()
+    label = QLabel("Budget")
     qtbot.addWidget(host)
     layout = QVBoxLayout(host)
     host.show()

@@ -65,7 +65,8 @@ def test_work_runs_elsewhere_and_its_answer_comes_back_here(runner: JobRunner) -
 
 
 def test_the_database_lane_does_one_thing_at_a_time(runner: JobRunner) -> None:
-    inside, most = [0], [0]
+    inside = [0]
+    most = [0]
     lock = threading.Lock()
 
     def work(progress: Progress) -> None:
@@ -83,7 +84,8 @@ def test_the_database_lane_does_one_thing_at_a_time(runner: JobRunner) -> None:
 
 
 def test_stopping_ends_a_job_as_cancelled_and_not_as_failed(runner: JobRunner) -> None:
-    listener, failed = Listener(), Listener()
+    listener = Listener()
+    failed = Listener()
     started = threading.Event()
 
     def work(progress: Progress) -> None:
@@ -139,7 +141,8 @@ def test_progress_shows_itself_only_when_a_job_is_slow(runner: JobRunner, qtbot:
 
 
 def test_a_refusal_is_said_where_asked_or_as_a_warning(context: UiContext) -> None:
-    here, board = Listener(), Listener()
+    here = Listener()
+    board = Listener()
     context.notices.posted.connect(board.receive)
 
     def fail(progress: Progress) -> None:
@@ -153,7 +156,8 @@ def test_a_refusal_is_said_where_asked_or_as_a_warning(context: UiContext) -> No
 
 
 def test_a_fault_of_the_computer_can_be_tried_again(context: UiContext) -> None:
-    board, done = Listener(), Listener()
+    board = Listener()
+    done = Listener()
     context.notices.posted.connect(board.receive)
     tries = []
 
@@ -207,7 +211,8 @@ def test_a_bug_is_shown_once_with_a_report_to_save(context: UiContext, qtbot: Qt
 
 
 def test_changes_reach_the_window_thread_from_any_thread(qtbot: QtBot, app_theme: Theme) -> None:
-    feed, listener = UiChangeFeed(), Listener()
+    feed = UiChangeFeed()
+    listener = Listener()
     feed.changed.connect(listener.receive)
     thread = threading.Thread(target=feed.post, args=("changes",))
     thread.start()

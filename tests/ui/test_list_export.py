@@ -88,7 +88,8 @@ def test_every_list_is_written_as_it_is_shown(
     for view in _tables(show(opened, name)):
         _turn_round(view)
         settle(opened)
-        rows, columns = view.shown_rows(), view.shown_columns()
+        rows = view.shown_rows()
+        columns = view.shown_columns()
         for extension in (".xlsx", ".ods", ".csv"):
             target = home / f"{name}{extension}"
             opened.context.ask_save = lambda *_args, target=target, **_more: target

@@ -107,7 +107,8 @@ def test_a_hidden_view_waits_until_it_is_shown(app: Application, context: UiCont
 
 
 def test_the_answer_to_an_older_question_is_dropped(context: UiContext, settle: Settle) -> None:
-    view, heard = View(context), list[str]()
+    view = View(context)
+    heard = list[str]()
     view.live.set_query(lambda _app: "old", heard.append)
     view.live.set_query(lambda _app: "new", heard.append)
     settle()
@@ -132,7 +133,9 @@ def test_what_changes_while_an_answer_is_on_its_way_is_asked_for_again(
 
 
 def test_nobody_waits_for_the_answer_of_a_page_that_was_left(context: UiContext, settle: Settle) -> None:
-    view, steps, is_left = View(context), list[str](), threading.Event()
+    view = View(context)
+    steps = list[str]()
+    is_left = threading.Event()
     view.show()
 
     def read(app: Application) -> None:
@@ -154,7 +157,8 @@ def test_nobody_waits_for_the_answer_of_a_page_that_was_left(context: UiContext,
 
 def test_a_smaller_question_never_follows_one_that_failed(app: Application, context: UiContext, settle: Settle) -> None:
     """It would bring only the last change over what was old."""
-    view, asked = View(context), list[str]()
+    view = View(context)
+    asked = list[str]()
 
     def fail(_app: Application) -> None:
         raise InfrastructureError("busy")
@@ -190,7 +194,8 @@ def test_a_new_day_concerns_every_answer() -> None:
 
 
 def test_a_wish_waits_for_an_answer_and_not_for_a_refusal(context: UiContext, settle: Settle) -> None:
-    view, wishes = View(context), list[str]()
+    view = View(context)
+    wishes = list[str]()
 
     def fail(_app: Application) -> None:
         raise UserError("gone")
@@ -205,7 +210,8 @@ def test_a_wish_waits_for_an_answer_and_not_for_a_refusal(context: UiContext, se
 
 
 def test_what_comes_last_is_answered_after_the_list(app: Application, context: UiContext, settle: Settle) -> None:
-    view, answered = QWidget(), []
+    view = QWidget()
+    answered = []
     LiveQuery(view, context, _names, lambda _result: answered.append("count")).set_low_priority()
     LiveQuery(view, context, _names, lambda _result: answered.append("list"))
     view.show()
@@ -236,7 +242,8 @@ def test_a_result_that_arrives_after_the_association_was_left_is_not_shown(conte
     view = View(context)
     view.show()
     assert view.live.is_loading
-    app, context.app = context.app, None
+    app = context.app
+    context.app = None
     settle()
     context.app = app
     assert not view.answers

@@ -221,7 +221,8 @@ def test_a_caledonian_network_gets_its_currency_and_never_replaces_a_file(
 
 def test_the_checklist_ticks_itself_and_stays_hidden_once_dismissed(window: MainWindow, create: Create) -> None:
     create(_start_club)
-    app, card = window.context.opened, window.page("home").first_steps
+    app = window.context.opened
+    card = window.page("home").first_steps
     assert list(card.buttons) == ["members", "board", "account", "backup"]
     category_id = app.members.categories()[0].id
     app.members.add_members_in_bulk([NewMemberData(name="Allain", category_id=category_id, joined_on=None)])

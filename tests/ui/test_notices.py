@@ -76,7 +76,8 @@ def test_what_two_ticked_members_bring_is_free_at_once(opened: MainWindow, hands
 
 def test_what_is_done_in_a_dialog_is_said_over_it(opened: MainWindow, hands: SimulatedUser) -> None:
     """The sentence stood behind the settings, with its « Défaire »."""
-    app, notice = opened.context.app, opened.overlay.notice
+    app = opened.context.app
+    notice = opened.overlay.notice
     assert app is not None
     dialog = opened.show_settings("categories")
     settle(opened)
@@ -118,9 +119,11 @@ def test_what_lasts_is_seen_and_stopped_in_the_dialog_that_asked_for_it(
     opened: MainWindow, hands: SimulatedUser, qtbot: QtBot
 ) -> None:
     """The progress of a backup, with its « Arrêter », stood behind the settings."""
-    dialog, jobs = opened.show_settings("backups"), opened.overlay.jobs
+    dialog = opened.show_settings("backups")
+    jobs = opened.overlay.jobs
     settle(opened)
-    began, ended = Event(), Event()
+    began = Event()
+    ended = Event()
 
     def work(progress: Progress) -> None:
         began.set()
@@ -165,7 +168,8 @@ def test_a_notice_takes_the_lowest_place_that_covers_least(taken: list[QRect]) -
     def hidden(rect: QRect) -> int:
         return sum(part.width() * part.height() for part in map(rect.intersected, taken) if not part.isEmpty())
 
-    size, lefts = QSize(100, 40), (MARGIN, 200 - MARGIN, 100)
+    size = QSize(100, 40)
+    lefts = (MARGIN, 200 - MARGIN, 100)
     rects = [QRect(QPoint(left, top), size) for top in range(160 - MARGIN, MARGIN, -4) for left in lefts]
     assert find_free_rect(QRect(0, 0, 300, 200), size, taken) == min(rects, key=hidden)
 
@@ -190,13 +194,15 @@ def test_what_a_form_over_a_dialog_did_is_said_over_that_dialog(opened: MainWind
     hands.type("Xavier Ailleurs")
     hands.press("Ctrl+Return")
     hands.wait(300)
-    notice, dialog = opened.overlay.notice, section.window()
+    notice = opened.overlay.notice
+    dialog = section.window()
     assert (notice.isVisible(), notice.window()) == (True, dialog)
     dialog.close()
 
 
 def test_what_the_desk_of_online_votes_prepares_by_itself_is_no_news(opened: MainWindow, hands: SimulatedUser) -> None:
-    app, today = opened.context.opened, opened.context.today()
+    app = opened.context.opened
+    today = opened.context.today()
     meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=today, starts=time(18)))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Budget", ballot=Ballot.OPEN))
     hands.wait()

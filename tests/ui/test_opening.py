@@ -256,7 +256,8 @@ def test_a_server_that_wants_another_password_has_it_typed_here(
     window: MainWindow, demonstration: Path, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """STORE-09: the address is kept and shown without its password."""
-    address, file = "postgresql://camille@base.exemple/asso", shutil.copy(demonstration, home / "a.secretariat")
+    address = "postgresql://camille@base.exemple/asso"
+    file = shutil.copy(demonstration, home / "a.secretariat")
     kept: list[tuple[str, ...]] = []
     shown: list[tuple[str, str]] = []
     opener = window.opening.open_with
@@ -288,7 +289,8 @@ def another(demonstration: Path, home: Path) -> Path:
 
 def test_a_copy_of_the_file_one_works_in_is_only_looked_at(opened: MainWindow, home: Path, qtbot: QtBot) -> None:
     """The copy on a stick that was opened to see whether it opens was the last association the next morning."""
-    app, original = opened.context.app, home / "demo.secretariat"
+    app = opened.context.app
+    original = home / "demo.secretariat"
     assert app is not None
     copy = home / "clé" / "copie.secretariat"
     copy.parent.mkdir()
@@ -398,7 +400,8 @@ def test_no_e_mail_leaves_from_an_association_that_was_left(
 
 def test_nothing_is_opened_under_the_banner_of_a_copy(opened: MainWindow, home: Path, qtbot: QtBot) -> None:
     """The real file took payments under « Rien ne peut être modifié ici »."""
-    original, before = home / "demo.secretariat", opened.context.app
+    original = home / "demo.secretariat"
+    before = opened.context.app
     opened.opening.open_read_only_copy(original, "Copie")
     settle(opened)
     (look,) = opened.looks
@@ -415,7 +418,9 @@ def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_work
     monkeypatch.setattr(
         "secretariat.ui.shell.unsafe_database_location_banner.get_default_database_folder", lambda: home
     )
-    file, backup, notices = home / "demo.secretariat", opened.context.opened.backup_manager.create_backup(), []
+    file = home / "demo.secretariat"
+    backup = opened.context.opened.backup_manager.create_backup()
+    notices = []
     before = backup.path.read_bytes()
     opened.close_association()
     settle(opened)
@@ -438,7 +443,8 @@ def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_work
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows lets nobody delete a file that is open")
 def test_who_goes_back_to_a_file_that_is_gone_is_led_to_its_backup(opened: MainWindow) -> None:
-    app, messages = opened.context.opened, list[str]()
+    app = opened.context.opened
+    messages = list[str]()
     app.backup_now()
     opened.context.notices.posted.connect(lambda notice: messages.append(notice.action))
     opened.context.ask = lambda *_question, **_options: False

@@ -101,11 +101,13 @@ class Walk:
     """Use every enabled control of a screen, and list those that lead to a refusal or to a form."""
 
     def __init__(self, window: MainWindow, reason: str, monkeypatch: pytest.MonkeyPatch) -> None:
-        self.window, self.reason = window, reason
+        self.window = window
+        self.reason = reason
         self.faults: list[str] = []
         self._outcomes: list[str] = []
         self._used: set[tuple[type, str]] = set()
-        context, store = window.context, get_app(window).store
+        context = window.context
+        store = get_app(window).store
         check = store.check_permission
 
         def check_and_note(permission: Permission) -> None:
@@ -241,13 +243,15 @@ def test_nothing_leads_to_a_refusal_in_a_read_only_file(
 
 @pytest.mark.parametrize("role", [Role.MONEY, Role.SECRETARIAT, Role.READ_ONLY])
 def test_a_role_keeps_its_own_buttons_and_is_told_about_the_others(opened: MainWindow, role: Role) -> None:
-    reason, faults = restrict_window(opened, role), []
+    reason = restrict_window(opened, role)
+    faults = []
     for group, names in GROUPS.items():
         for name in names:
             buttons = list(list_buttons(show(opened, name)).values())
             faults += list_unexplained(name, buttons, reason)
             for button in buttons:
-                needed, label = button.property("permission"), get_label(button)
+                needed = button.property("permission")
+                label = get_label(button)
                 if bool(button.property("refusal")) != bool(needed and not role.allows(Permission(needed))):
                     faults.append(f"{name}: {label} does not follow the role")
                 if group in OWN_GROUPS.get(role, ()) and button.property("refusal"):

@@ -124,7 +124,8 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
     heard: list[str],
 ) -> None:
     """EVENTS-02, EVENTS-04: the card at an event and at an assembly, the pouvoir at its desk only."""
-    abeille, tramontane = sample.members["Abeille"], sample.members["Tramontane"]
+    abeille = sample.members["Abeille"]
+    tramontane = sample.members["Tramontane"]
     app.meetings.save_meeting(build_assembly(held_on=HELD_ON.replace(year=2026), proxies_due_on=None))
     event_id = app.events.create_event(
         CreateEvent(title="Accueil", starts_on=HELD_ON, starts=time(17), ends_on=HELD_ON, ends=time(19))
@@ -209,7 +210,8 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
 def test_the_number_on_the_card_of_a_contact_names_him_at_an_event_and_on_the_attendance_list(
     shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample
 ) -> None:
-    abeille, paul = sample.members["Abeille"], NewContact(first_name="Paul", last_name="Martin")
+    abeille = sample.members["Abeille"]
+    paul = NewContact(first_name="Paul", last_name="Martin")
     app.members.add_contact(AddContact(organisation_id=abeille, contact=paul))
     number = app.cards.draft(party_ids=[abeille], with_contacts=True).cards[-1].number
     assert app.live_meeting.find_card_holder(sample.meeting_id, number) == (abeille, "Paul Martin")
@@ -248,7 +250,8 @@ def test_a_name_that_is_typed_over_the_attendance_list_marks_nobody(
 def test_a_card_checks_nobody_into_a_board_but_who_sits_in_it(
     shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample, clock: FixedClock
 ) -> None:
-    abeille, paul = sample.members["Abeille"], NewContact(first_name="Paul", last_name="Martin")
+    abeille = sample.members["Abeille"]
+    paul = NewContact(first_name="Paul", last_name="Martin")
     app.members.add_contact(AddContact(organisation_id=abeille, contact=paul))
     person = next(
         contact.person_id for contact in app.members.member(abeille).contacts if contact.name == "Paul Martin"
@@ -301,7 +304,8 @@ def test_a_card_that_is_scanned_beside_the_attendance_list_is_no_name(
     tmp_path: Path,
     where: str,
 ) -> None:
-    page, abeille = shown(MeetingsPage), sample.members["Abeille"]
+    page = shown(MeetingsPage)
+    abeille = sample.members["Abeille"]
     hands.wait()
     page.show_record(sample.meeting_id)
     page.go_to_step("attend")

@@ -163,7 +163,11 @@ def test_printing_stops_when_asked(qapp: object, tmp_path: Path) -> None:
         print_pdf(three_pages(), printer, progress)
 
 
-A4, A4_LANDSCAPE, A3, A3_LANDSCAPE, CARD = (595, 842), (842, 595), (842, 1191), (1191, 842), (243, 153)
+A4 = (595, 842)
+A4_LANDSCAPE = (842, 595)
+A3 = (842, 1191)
+A3_LANDSCAPE = (1191, 842)
+CARD = (243, 153)
 
 
 def print_marked_pages(printer: QPrinter, target: Path, sizes: list[tuple[int, int]]) -> list[tuple[float, float]]:
@@ -230,7 +234,8 @@ def test_a_page_from_outside_is_never_read_in_the_window_and_a_heavy_one_is_told
     notices: list[Notice] = []
     window.context.notices.posted.connect(notices.append)
     dialog = show_pdf(window.context, window, "Devis", "Devis.pdf", heavy_pages(), 3)
-    preview, page_view = dialog.preview, dialog.preview._canvas
+    preview = dialog.preview
+    page_view = dialog.preview._canvas
     preview.show_pdf(heavy_pages())  # does not wait for the heavy one
     assert window.context.runner.wait_idle(15_000)
     assert (preview.page, page_view.image is None, page_view.error_label.isVisible()) == (1, False, False)

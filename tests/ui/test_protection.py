@@ -430,7 +430,9 @@ def test_a_command_asks_for_the_password_on_a_terminal_only(
 def test_sheet_stays_out_of_the_shared_folder_and_the_others_are_mentioned(
     opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    shared, starts, notices = home / "shared", [], []
+    shared = home / "shared"
+    starts = []
+    notices = []
     (shared / "papers").mkdir(parents=True)
     answers = [str(shared / "papers" / "fiche.pdf"), ""]
 

@@ -88,7 +88,8 @@ def test_text_copied_in_the_editor_is_pasted_alike_and_undone_in_one_step(editor
     editor.set_markdown(TEXT)
     editor.selectAll()
     copied = editor.createMimeDataFromSelection()
-    text, html = copied.text(), copied.html()
+    text = copied.text()
+    html = copied.html()
     editor.set_markdown("")
     paste(editor, text, html)
     assert editor.markdown() == TEXT

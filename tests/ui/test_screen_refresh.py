@@ -200,7 +200,8 @@ def beside(opened: MainWindow) -> Iterator[Application]:
 def test_a_screen_shows_what_it_would_show_if_it_were_read_now(
     opened: MainWindow, beside: Application, name: str, qtbot: QtBot
 ) -> None:
-    screen, app = show(opened, name), get_app(opened)
+    screen = show(opened, name)
+    app = get_app(opened)
     seen = {tuple(shown(screen))}
     for at, change in enumerate((*ACTIONS, opened.undo)):
         if change == opened.undo:
@@ -225,7 +226,8 @@ def test_a_screen_shows_what_it_would_show_if_it_were_read_now(
 @pytest.mark.timeout(1200)
 def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server: str, qtbot: QtBot) -> None:
     """And after all of it, each shows what it shows in a window that was just opened."""
-    settings, address = Settings(actor="Camille Morel"), server.format(name="postgres").replace("/postgres?", "/seats?")
+    settings = Settings(actor="Camille Morel")
+    address = server.format(name="postgres").replace("/postgres?", "/seats?")
     with psycopg.connect(server.format(name="postgres"), autocommit=True) as connection:
         connection.execute("CREATE DATABASE seats TEMPLATE template0")
     application = bootstrap.new_association(address, settings)

@@ -76,7 +76,8 @@ def test_a_failed_move_reopens_the_file(opened: MainWindow, office: OfficeServer
 
 
 def test_a_file_moves_to_the_server_and_back(opened: MainWindow, office: OfficeServer, home: Path) -> None:
-    window, file = opened, opened.context.app.store.target
+    window = opened
+    file = opened.context.app.store.target
     dialog = connect(window, office, "gestion")
     assert "maintenant sur le serveur" in press(window, dialog, dialog.move_button)
     assert window.context.app.store.is_server

@@ -199,7 +199,8 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(opened: MainWindow, way: st
     assert _article(section).endswith(" bis")
     assert form.value("effective_on") is None
     form.restore_draft({"effective_on": f"{opened.context.today():%d/%m/%Y}"})
-    days, since = form.value("documents_days"), form.value("effective_on")
+    days = form.value("documents_days")
+    since = form.value("effective_on")
     assert days == 150
     section.save()
     settle(opened)

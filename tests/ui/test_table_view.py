@@ -109,7 +109,8 @@ def test_amounts_sort_as_amounts_names_as_french_and_nothing_comes_last(app_them
 def test_narrowing_a_search_gives_what_a_fresh_search_gives(app_theme: Theme) -> None:
     rng = random.Random(4)
     rows = [line(at, "".join(rng.choices("abcd", k=6)), "".join(rng.choices("ab", k=3))) for at in range(6000)]
-    grown, fresh = RowTableModel(COLUMNS), RowTableModel(COLUMNS)
+    grown = RowTableModel(COLUMNS)
+    fresh = RowTableModel(COLUMNS)
     grown.replace(rows)
     fresh.replace(rows)
     for text in ("a", "ab", "ab b", "ab ba", "abc ba", "abc", "d", ""):
@@ -292,7 +293,9 @@ def test_lines_are_those_of_the_rows_shown_now(app_theme: Theme) -> None:
     model = RowTableModel(COLUMNS)
     rows = [line(at, f"name {at:02d}", "x") for at in range(20)]
     model.replace(rows)
-    few, many, gone = {3, 5}, set(range(10)), {99}
+    few = {3, 5}
+    many = set(range(10))
+    gone = {99}
     assert model.lines_of(few) == [3, 5]
     assert model.lines_of(many) == list(range(10))
     assert model.lines_of(gone) == []

@@ -133,7 +133,8 @@ def test_an_action_is_noticed_undone_and_done_again(opened: MainWindow, qtbot: Q
 
 def test_what_follows_for_others_stays_in_sight_and_is_read_whole(opened: MainWindow, qtbot: QtBot) -> None:
     """EVENTS-14: the kind; a long sentence makes the bar higher, a short one makes it low again."""
-    app, notice = opened.context.app, opened.overlay.notice
+    app = opened.context.app
+    notice = opened.overlay.notice
     assert app is not None
     day = date(app.clock.today(str(app.zone)).year + 1, 7, 14)
     event_id = app.events.create_event(

@@ -10,7 +10,8 @@ from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.ui.shell.window_geometry import encode_window_geometry, fit_frame_on_screen, restore_window_geometry
 
-LAPTOP, BESIDE = QRect(0, 0, 1366, 728), QRect(1366, -200, 1920, 1040)
+LAPTOP = QRect(0, 0, 1366, 728)
+BESIDE = QRect(1366, -200, 1920, 1040)
 
 
 @pytest.fixture

@@ -20,7 +20,8 @@ from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.windows import settle, until
 
 pytestmark = pytest.mark.leaves_home
-LAPTOP, ENLARGED = (1366, 728), (910, 485)
+LAPTOP = (1366, 728)
+ENLARGED = (910, 485)
 
 
 def page_at(window: MainWindow, route: Route, size: tuple[int, int]) -> Any:

@@ -126,7 +126,8 @@ def test_accounts_bank_and_budgets(app: Application) -> None:
     finance.delete_account(finance.save_account(SaveAccount(name="Livret")))
     finance.delete_category(finance.save_category(SaveFinanceCategory(name="Partitions", kind=CategoryKind.EXPENSE)))
     amounts = {grants.category_id(app, CategoryKey.GRANTS): Decimal(500)}
-    service, grant_id = app.service(GrantsService), grants.asked(app)
+    service = app.service(GrantsService)
+    grant_id = grants.asked(app)
     service.attach_contents(grant_id, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, [("bail.png", image())])
     service.remove_file(service.detail(grant_id).files[0].id)
     service.save_budget(SaveActionBudget(subsidy_id=grant_id, year=2026, amounts=amounts))
@@ -135,7 +136,8 @@ def test_accounts_bank_and_budgets(app: Application) -> None:
 
 def test_users_signatures_and_photos(app: Application, tmp_path: Path) -> None:
     create_club(app)
-    service, charter = app.service(ChartersService), charters.write(app)
+    service = app.service(ChartersService)
+    charter = charters.write(app)
     service.remove_signature(charters.sign(app, charter, add_person(app, "Anne Roy")))
     line_ids = tuple(line.id for line in service.detail(charter).lines)
     service.record_signatures(RecordSignatures(pledge_id=charter, line_ids=line_ids, signed_on=app.today))

@@ -76,7 +76,9 @@ def upgraded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.Fi
 
 def test_actions_become_tasks_with_nothing_lost(upgraded: Application) -> None:
     notes = upgraded.notes
-    (salon, stamps), (mission,), (objective,) = notes.tasks(), notes.tasks(done=True), notes.objectives()
+    salon, stamps = notes.tasks()
+    (mission,) = notes.tasks(done=True)
+    (objective,) = notes.objectives()
     assert (salon.text, salon.objective, salon.term) == ("Salon", "Grandir", TaskTerm.MEDIUM)
     assert (salon.assignee, salon.due_on, salon.state) == ("Camille Morel", date(2027, 6, 2), TaskState.IN_PROGRESS)
     assert (mission.assignee, mission.state, mission.progress) == ("Le bureau", TaskState.DROPPED, "Trois inscrits.")

@@ -111,7 +111,8 @@ def test_upgrade_keeps_payments_slips_debts_and_locked_totals(upgraded: Upgraded
         assert _sum_by_account_number(app, date.fromisoformat(day)) == expected
     assert any("verrouillée" in note for note in app.ledger.conversion_notes()), "lines were left unexplained"
 
-    bank, rent = app.ledger.accounts()[0], app.ledger.categories()[-1]
+    bank = app.ledger.accounts()[0]
+    rent = app.ledger.categories()[-1]
     split = SplitDraft(Decimal(-600), category_id=rent.id)
     app.ledger.save_transaction(SaveTransaction(paid_on=app.today, account_id=bank.id, splits=(split,)))
     assert app.ledger.accounts()[0].balance == bank.balance - 600

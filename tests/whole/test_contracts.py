@@ -95,7 +95,8 @@ def test_the_wall_under_qt_holds_when_imported(name: str) -> None:
 
 def test_what_outlives_a_screen_calls_it_by_a_method_that_goes_with_it() -> None:
     # A lambda stays connected after its widget was deleted; a method of a QObject does not.
-    feed, theme = attribute_name(lambda: UiContext.feed), attribute_name(lambda: UiContext.theme)
+    feed = attribute_name(lambda: UiContext.feed)
+    theme = attribute_name(lambda: UiContext.theme)
     for signal in (
         rf"{feed}\.{attribute_name(lambda: UiChangeFeed.changed)}",
         rf"({secretariat.ui.theme.current.__name__}\(\)|\b{theme})\.{attribute_name(lambda: Theme.changed)}",

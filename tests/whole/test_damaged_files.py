@@ -52,7 +52,8 @@ def _cut(content: bytearray, chance: random.Random) -> None:
 def test_every_damage_is_told_and_never_becomes_a_verified_copy(
     file: Path, tmp_path: Path, harm: Callable[[bytearray, random.Random], None], times: int
 ) -> None:
-    chance, whole = random.Random(9), file.read_bytes()
+    chance = random.Random(9)
+    whole = file.read_bytes()
     for number in range(times):
         content = bytearray(whole)
         harm(content, chance)

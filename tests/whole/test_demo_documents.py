@@ -62,7 +62,8 @@ def test_fonts_are_embedded_and_none_is_a_standard_one(cards: bytes, letters: by
 
 
 def test_every_member_is_on_a_card_and_in_a_letter(app: Application, cards: bytes, letters: bytes) -> None:
-    on_cards, in_letters = _squeezed("".join(texts(cards))), _squeezed("".join(texts(letters)))
+    on_cards = _squeezed("".join(texts(cards)))
+    in_letters = _squeezed("".join(texts(letters)))
     names = [row.name for row in app.overview.rows() if row.state == "active"]
     assert len(names) == 184
     assert [name for name in names if _squeezed(name) not in on_cards] == []

@@ -170,7 +170,8 @@ def _fill(connection: sa.Connection, chance: random.Random) -> None:
         result = connection.execute(tables.tables[table].insert().values(**row | {"version": 1} | values))
         return int(result.inserted_primary_key[0])  # type: ignore[index]
 
-    category, scale = add("category", name="Entreprises"), add("scale", name="Barème")
+    category = add("category", name="Entreprises")
+    scale = add("scale", name="Barème")
     years = {year: add("campaign", year=year, scale_id=scale) for year in (2025, 2026, 2027)}
     for rank in range(1, 16):
         party = add("party", name=f"P{rank}", kind="organisation")

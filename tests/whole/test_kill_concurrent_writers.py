@@ -39,7 +39,9 @@ def _names(file: Path) -> set[str]:
 
 
 def test_whatever_is_killed_while_all_write_what_was_told_is_kept(file: Path, tmp_path: Path) -> None:
-    chance, acknowledged, copied = random.Random(9), set[str](), 0
+    chance = random.Random(9)
+    acknowledged = set[str]()
+    copied = 0
     for killed in range(KILLED):
         window = WriterProcess(file, tmp_path / "seat", f"Fenêtre {killed}", has_window=True)
         commands = WriterProcess(file, tmp_path / "commands", f"Commande {killed}", has_window=False)

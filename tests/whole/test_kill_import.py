@@ -95,7 +95,8 @@ def test_a_killed_import_leaves_the_file_as_before_or_as_after(
 def test_a_killed_import_of_a_statement_leaves_all_of_its_lines_or_none(
     association: Path, tmp_path: Path, step: int
 ) -> None:
-    file, statement = tmp_path / "a.secretariat", tmp_path / "releve.csv"
+    file = tmp_path / "a.secretariat"
+    statement = tmp_path / "releve.csv"
     shutil.copy(association, file)
     lines = (f"{number % 28 + 1:02}/03/2026;VIR MEMBRE {number};;60,00" for number in range(5_000))
     statement.write_text("\n".join(("Date;Libellé;Débit;Crédit", *lines)), encoding="utf-8")

@@ -54,7 +54,8 @@ def test_fifty_deaths_in_the_middle_of_a_sitting_lose_nothing_acknowledged(tmp_p
     votes: dict[str, str] = {}
     for report in rounds:
         assert report["integrity"] == "ok"
-        new_actions, seen = report["acknowledged"][seen:], len(report["acknowledged"])
+        new_actions = report["acknowledged"][seen:]
+        seen = len(report["acknowledged"])
         # A child may have been killed after keeping one more action, and before telling it: never more than one.
         came = [line for line in new_actions if line[0] in ("arrived", "left")]
         kept = report["movements"]

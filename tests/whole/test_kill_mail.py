@@ -57,7 +57,9 @@ def test_a_program_killed_while_it_sends_writes_to_nobody_twice_and_forgets_nobo
     for name in ("SSL_CERT_FILE", "PYTHON_KEYRING_BACKEND"):
         monkeypatch.setenv(name, "")
     monkeypatch.setattr(MailSender, "pace_s", 0.0)
-    file, chance, now = tmp_path / "amis.secretariat", random.Random(20261223), SystemClock().now()
+    file = tmp_path / "amis.secretariat"
+    chance = random.Random(20261223)
+    now = SystemClock().now()
     Store.create(file).close()
     with mail_server() as server:
         app = _open_workstation(file, account(server), now)
@@ -102,7 +104,9 @@ def test_a_line_that_is_cut_again_and_again_writes_to_nobody_twice_and_forgets_n
     for name in ("SSL_CERT_FILE", "PYTHON_KEYRING_BACKEND"):
         monkeypatch.setenv(name, "")
     monkeypatch.setattr(MailSender, "pace_s", 0.0)
-    file, now, count = tmp_path / "amis.secretariat", SystemClock().now(), 3 * KILLED
+    file = tmp_path / "amis.secretariat"
+    now = SystemClock().now()
+    count = 3 * KILLED
     cuts = random.Random(20261226).sample(range(count), KILLED)
     Store.create(file).close()
     with mail_server(
@@ -115,7 +119,8 @@ def test_a_line_that_is_cut_again_and_again_writes_to_nobody_twice_and_forgets_n
         app.store.close()
         app = _open_workstation(file, account(server), now + timedelta(days=1))
         app.deliver()
-        had, message_states = Counter(server.readers), states(app.outbox.messages(mailing))
+        had = Counter(server.readers)
+        message_states = states(app.outbox.messages(mailing))
         app.store.close()
     assert max(had.values()) == 1
     assert all(

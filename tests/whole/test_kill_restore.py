@@ -64,8 +64,10 @@ def _work(backup: Path, file: Path, keys: list[EncryptionKey], line: object) -> 
 def test_a_restore_broken_off_at_any_moment_leaves_a_file_that_opens(
     demonstration: Path, tmp_path: Path, kind: str
 ) -> None:
-    chance, left = random.Random(9), {"today": 0, "yesterday": 0}
-    file, backup = tmp_path / "amis.secretariat", tmp_path / "yesterday.secretariat"
+    chance = random.Random(9)
+    left = {"today": 0, "yesterday": 0}
+    file = tmp_path / "amis.secretariat"
+    backup = tmp_path / "yesterday.secretariat"
     for copy, text in ((file, "today"), (backup, "yesterday")):
         copy_as(demonstration, copy, kind)  # each under its own key
         _write(copy, text)

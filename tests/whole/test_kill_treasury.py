@@ -29,7 +29,8 @@ from tests.helpers.services.dues_sample import add_member, build_dues_call, prep
 from tests.helpers.setup_cache import build_file_once
 from tests.helpers.stress_rounds import long_timeout, rounds
 
-KILLED, PAYERS = rounds(2, 200), 20
+KILLED = rounds(2, 200)
+PAYERS = 20
 pytestmark = [pytest.mark.slow, long_timeout]
 
 

@@ -200,7 +200,8 @@ def _opens(node: ast.AST) -> bool:
 
 def test_nobody_opens_files_by_a_way_of_his_own() -> None:
     """STORE-01."""
-    openers, dialogs = set(), set()
+    openers = set()
+    dialogs = set()
     for name, source in read_sources().items():
         tree = ast.parse(source)
         if any(map(_opens, ast.walk(tree))):
@@ -389,7 +390,8 @@ def test_a_stop_while_the_journal_was_brought_over_is_no_damage(tmp_path: Path) 
     file = stopped / "amis.secretariat"
     assert Path(f"{file}-wal").stat().st_size, "the last writing stands in the journal"
     header = bytearray(file.read_bytes())
-    header[28:32], header[92:96] = (10_000).to_bytes(4, "big"), header[24:28]
+    header[28:32] = (10_000).to_bytes(4, "big")
+    header[92:96] = header[24:28]
     file.write_bytes(header)
     app.store.close()
     again = Store.open(file)

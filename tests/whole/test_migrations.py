@@ -312,7 +312,8 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
             names = {column["name"] for column in sa.inspect(unit.session.connection()).get_columns(table.name)}
             return sa.Table(table.name, sa.MetaData(), *(column._copy() for column in table.c if column.name in names))
 
-        bodies, meetings = build_old_table(Committee.__table__), build_old_table(Meeting.__table__)
+        bodies = build_old_table(Committee.__table__)
+        meetings = build_old_table(Meeting.__table__)
         unit.session.execute(bodies.insert().values(id=1, version=1, kind=CommitteeKind.ASSEMBLY, name="AG"))
         unit.session.execute(
             meetings.insert().values(
@@ -326,7 +327,8 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
                 starts=time(18),
             )
         )
-        created_at, later = unit.now, unit.now + timedelta(hours=1)
+        created_at = unit.now
+        later = unit.now + timedelta(hours=1)
         day = date(2027, 6, 2)
         table = sa.Table("convocation_issued", sa.MetaData(), autoload_with=unit.session.connection())
         shared = {

@@ -97,7 +97,8 @@ def test_three_telephones_and_the_laptop_check_in_400_people_nobody_twice_nobody
         phones = started(stack, tmp_path, 3)
         door = stack.enter_context(closing(MobileCheckInServer(app, event_id, "127.0.0.1", port=0)))
         list(hands.map(lambda phone: show(phone, door), phones))
-        exchange, turns = door._server._exchange, count(1)
+        exchange = door._server._exchange
+        turns = count(1)
 
         def lossy(body: bytes) -> HttpResponse:
             answer = exchange(body)

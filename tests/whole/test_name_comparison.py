@@ -46,7 +46,9 @@ from tests.helpers.discovery import (
     read_sources,
 )
 
-_FOLD, _SQUEEZE, _WORDS = normalize.__name__, collapse_spaces.__name__, split_words.__name__
+_FOLD = normalize.__name__
+_SQUEEZE = collapse_spaces.__name__
+_WORDS = split_words.__name__
 _NAME = r"[\w.]*(?:name|payer|partners|assignee|author|signer|secretary|representative|_by|organi[sz]ation)\b"
 _FOLDED = rf"(?:\b{_FOLD}\((?:{_SQUEEZE}\()?{_NAME}\)+|\b{_NAME}\.(?:casefold|lower)\(\))"
 ON_THE_SPOT = re.compile(

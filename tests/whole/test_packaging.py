@@ -100,7 +100,8 @@ def test_a_release_gets_the_client_id_of_the_repository(monkeypatch: pytest.Monk
     monkeypatch.syspath_prepend(str(ROOT / "packaging"))
     from client_id import ACCOUNTS, fill_in
 
-    source, client_id = ACCOUNTS.read_text("utf-8"), "0a1b2c3d-0000-4000-8000-00000000000f"
+    source = ACCOUNTS.read_text("utf-8")
+    client_id = "0a1b2c3d-0000-4000-8000-00000000000f"
     assert f'\nDEFAULT_CLIENT_ID = "{client_id}"\n' in fill_in(source, f"{client_id.upper()}\n")
     with pytest.raises(ValueError, match="badly formed"):
         fill_in(source, "secret")

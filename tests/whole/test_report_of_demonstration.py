@@ -136,7 +136,8 @@ _COUNTS = {
 
 def by_hand(file: Path, year: int) -> dict[str, tuple[int, int]]:
     """Value and whole of every figure that is not nothing."""
-    days, counts = {"year": year, "first": f"{year}-01-01", "last": f"{year}-12-31"}, {}
+    days = {"year": year, "first": f"{year}-01-01", "last": f"{year}-12-31"}
+    counts = {}
     with closing(sqlite3.connect(file)) as connection:
         for key, count in _COUNTS.items():
             for row in connection.execute(f"{_VIEWS} SELECT {count}", days):
@@ -169,7 +170,8 @@ def test_it_gives_the_figures_that_the_network_publishes(detail: ReportDetail) -
 
 
 def test_each_figure_of_both_years_equals_a_count_by_hand(app: Application, detail: ReportDetail) -> None:
-    report, file = detail.report, Path(app.store.target)
+    report = detail.report
+    file = Path(app.store.target)
     counted = {
         figure.key: (figure.value, figure.whole or 0) for figure in report.figures if figure.value or figure.whole
     }

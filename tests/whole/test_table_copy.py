@@ -72,7 +72,8 @@ def change_file(file: Path, statement: str) -> None:
 
 
 def read_last_payment(target: object) -> tuple[Any, ...]:
-    store, payment = Store.open(str(target)), Base.metadata.tables["payment"]
+    store = Store.open(str(target))
+    payment = Base.metadata.tables["payment"]
     with store.read() as unit:
         row = unit.session.execute(select(payment.c.id, payment.c.number).order_by(payment.c.id.desc())).first()
     store.close()
@@ -219,7 +220,8 @@ def test_a_login_that_may_not_create_the_database_is_told_so(server: str, small:
 def test_an_encrypted_file_keeps_its_key_in_a_file_and_warns_of_a_server(
     run: Any, small: Path, url: str, clock: FixedClock
 ) -> None:
-    key, file = EncryptionKey.generate(), small.with_stem("copy")
+    key = EncryptionKey.generate()
+    file = small.with_stem("copy")
     change_file_key(small, key, now=clock.now(), actor="Marie", workstation="here")
     assert run("copy", small, file).err == ""
     assert read_file_key(file) == key
@@ -240,7 +242,8 @@ def test_a_server_is_backed_up_once_a_day_if_it_changed(
     copy_tables(str(small), url)
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "colleague"))
     monkeypatch.setattr("secretariat.application.backup_manager._IDLE_DELAY_S", 0.0)
-    store, rested = Store.open(url, clock=clock), threading.Event()
+    store = Store.open(url, clock=clock)
+    rested = threading.Event()
     store.run_when_idle(0.01, rested.set)
     app = Application(store)
     assert rested.wait(60), "the first one follows the opening, without any action"

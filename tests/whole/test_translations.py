@@ -70,7 +70,7 @@ def test_french_typography(rule: str, pattern: str) -> None:
 @pytest.mark.parametrize(
     ("english", "rejected"),
     [
-        (r"^(?!(?-i:Undo)$|slip:|This cheque is on|.*(cancelled|reversed|being sent)).*\b(undo|redo)", r"annul"),
+        (r"^(?!slip:|This cheque is on|.*(cancelled|reversed|being sent)).*\b(undo|redo)", r"annul"),
         (r"^(?!Order status|Status of the order)", r"\bstatut\b"),  # HelloAsso names that column
         (r"^(?!.*credit.note).*\bcredits?\b", r"\bavoirs?\b"),
         (r"\bcleared\b", r"\bpoint(é|er)"),

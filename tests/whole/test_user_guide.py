@@ -92,7 +92,8 @@ def test_the_site_builds_without_a_warning_and_loads_nothing_from_elsewhere(tmp_
 def test_the_pdf_has_a_bookmark_for_each_page_and_the_pictures(tmp_path: Path) -> None:
     pytest.importorskip("typst")
     assert run_guide("pdf", tmp_path / "guide.pdf") == ""
-    reader, pages = PdfReader(tmp_path / "guide.pdf"), load_all_pages().values()
+    reader = PdfReader(tmp_path / "guide.pdf")
+    pages = load_all_pages().values()
     bookmarks = [entry.title for part in reader.outline if isinstance(part, list) for entry in part]
     assert bookmarks == [page.title for page in pages]
     assert sum(len(page.images) for page in reader.pages) >= len({*PICTURE.findall("".join(p.text for p in pages))})

@@ -53,8 +53,10 @@ class FinancialReportService(BaseService):
     def choose_year(self) -> int:
         """Return the year to show first: the coming assembly's, or else last year while it awaits its closing."""
         with self._store.read() as unit:
-            session, today = unit.session, self._today(unit)
-            years, assembly = load_book_years(session, today), find_next_report_assembly(session, today)
+            session = unit.session
+            today = self._today(unit)
+            years = load_book_years(session, today)
+            assembly = find_next_report_assembly(session, today)
             if assembly is not None and any(year.first_on.year == assembly.year for year in years):
                 return assembly.year
             return choose_default_year(today, years, load_locked_until(session)).first_on.year
@@ -62,8 +64,10 @@ class FinancialReportService(BaseService):
     def detail(self, year: int) -> FinancialReportDetail:
         """Load a year's report with the years to choose from and the assembly to which it can be attached."""
         with self._store.read() as unit:
-            session, today = unit.session, self._today(unit)
-            report, assembly = load_financial_report(session, year, today), None
+            session = unit.session
+            today = self._today(unit)
+            report = load_financial_report(session, year, today)
+            assembly = None
             if (meeting := find_next_report_assembly(session, today)) is not None and year >= meeting.year:
                 document = _find_document(session, meeting.id, report)
                 digest = document and document.digest
@@ -86,7 +90,8 @@ class FinancialReportService(BaseService):
         """Put a year's report among a meeting's documents, in the place of the one expected or attached earlier."""
         with self._store.read() as unit:
             report = load_financial_report(unit.session, year, self._today(unit))
-            document, title = _find_document(unit.session, meeting_id, report), format_report_title(report)
+            document = _find_document(unit.session, meeting_id, report)
+            title = format_report_title(report)
             command = SaveDocument(
                 meeting_id=meeting_id,
                 title=document.title if document else title,
@@ -107,7 +112,8 @@ def _render(session: Session, report: FinancialReport) -> bytes:
 def _find_document(session: Session, meeting_id: int, report: FinancialReport) -> MeetingDocument | None:
     """Find the meeting's copy of the report, or else the accounts that it still expects."""
     query = select(MeetingDocument).where(MeetingDocument.meeting_id == meeting_id).order_by(MeetingDocument.position)
-    documents, title = session.scalars(query).all(), format_report_title(report)
+    documents = session.scalars(query).all()
+    title = format_report_title(report)
     for document in documents:
         if document.file_name == f"{title}.pdf" or name_key(document.title) == name_key(title):
             return document

@@ -191,7 +191,8 @@ class TransactionListService(BaseService):
 
     def choices(self) -> BookChoices:
         with self._store.read() as unit:
-            today, query = self._today(unit), select(Event.id, Event.title, Event.starts_at, Event.time_zone)
+            today = self._today(unit)
+            query = select(Event.id, Event.title, Event.starts_at, Event.time_zone)
             events = [
                 (event_id, title, starts_at.astimezone(ZoneInfo(zone)).date())
                 for event_id, title, starts_at, zone in unit.session.execute(query)
@@ -226,7 +227,8 @@ def iter_transaction_entries(session: Session, _now: datetime, _today: date) -> 
     currency = load_currency(session)
     context_words = _("transaction invoice paid cost amount")
     for transaction, party_name in session.execute(query):
-        label, name = transaction.description, party_name or transaction.payer
+        label = transaction.description
+        name = party_name or transaction.payer
         detail = join_details(format_money(abs(transaction.amount), currency), name)
         yield SearchEntry(
             SearchGroup.TRANSACTIONS,

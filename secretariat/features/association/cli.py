@@ -35,7 +35,8 @@ def add_commands(commands: Any) -> None:
 
 
 def list_users(context: CommandContext, arguments: Any) -> None:
-    users, current = context.app.users.list_users(), context.app.users.current
+    users = context.app.users.list_users()
+    current = context.app.users.current
     if arguments.json:
         echo_json(
             [{"name": user.name, "role": user.role, "login": user.login, "is_you": user == current} for user in users]
@@ -72,7 +73,8 @@ def choose_user(context: CommandContext, arguments: Any) -> None:
 
 def list_features(context: CommandContext, arguments: Any) -> None:
     """Print each optional feature with its state."""
-    enabled, features = context.app.enabled_features, list_optional_features()
+    enabled = context.app.enabled_features
+    features = list_optional_features()
     if arguments.json:
         echo_json(
             [

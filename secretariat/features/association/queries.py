@@ -203,7 +203,8 @@ def load_template_body(session: Session, name: str) -> str:
 
 def load_template_last_change(session: Session, name: str) -> tuple[str, datetime] | None:
     """Load ``(author, time)`` of a template's last change, or None if it is not customised."""
-    entry, change = journal_entry.c, journal_change.c
+    entry = journal_entry.c
+    change = journal_change.c
     template_id = select(CustomisedTemplate.id).where(CustomisedTemplate.name == name).scalar_subquery()
     query = select(entry.actor, entry.at).join(journal_change, change.entry_id == entry.id)
     query = query.where(change.table_name == CustomisedTemplate.__tablename__, change.first_id == template_id)

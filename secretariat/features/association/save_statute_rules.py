@@ -19,10 +19,8 @@ def save_statute_rules(unit: WriteUnit, rules: Iterable[SetStatute]) -> None:
     for rule in rules:
         key = rule.meeting_kind, rule.name, rule.effective_on
         if key in existing:
-            existing[key].value, existing[key].article, existing[key].is_silent = (
-                rule.value,
-                rule.article,
-                rule.is_silent,
-            )
+            existing[key].value = rule.value
+            existing[key].article = rule.article
+            existing[key].is_silent = rule.is_silent
         else:
             existing[key] = unit.add(copy_fields(StatuteParameter, rule))

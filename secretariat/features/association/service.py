@@ -87,7 +87,8 @@ class AssociationService(BaseService):
             unit.is_undoable = False
             if unit.session.get(Association, 1) is not None:
                 raise AssociationExistsError(N_("This file holds an association already. Create another file."))
-            key, departements = secrets.token_hex(32), list(command.departements)
+            key = secrets.token_hex(32)
+            departements = list(command.departements)
             has_all = command.member_kind.has_organisations
             features = [
                 feature.switch_name
@@ -230,7 +231,8 @@ class AssociationService(BaseService):
             elif row is None:
                 unit.add(CustomisedTemplate(name=command.name, body=body, subject=subject))
             else:
-                row.body, row.subject = body, subject
+                row.body = body
+                row.subject = subject
 
 
 class TemplateConflictError(UserError):

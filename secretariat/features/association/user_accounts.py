@@ -57,7 +57,8 @@ class SaveUserAccount:
     password: str = field(default="", repr=False)  # on a server, for a new login or to replace its password
 
     def __post_init__(self) -> None:
-        check, password = FieldValidator(self), self.password
+        check = FieldValidator(self)
+        password = self.password
         check.collapse_all_spaces()
         object.__setattr__(self, "password", password)  # its spaces count
         check.require("name")
@@ -111,7 +112,8 @@ class UserAccountsService(BaseService):
                 settings.users[key] = name
                 settings.save()
 
-        self._remember, self._catch_up = remember, catch_up
+        self._remember = remember
+        self._catch_up = catch_up
         if self.list_users():
             self._name = str(settings.users.get(self._load_association_key(), ""))
             self._apply_role()
@@ -177,7 +179,8 @@ class UserAccountsService(BaseService):
     def _apply_role(self) -> None:
         store = self._store
         with store.read() as unit:
-            users, login = _load_users(unit.session), self._load_login(unit.session)
+            users = _load_users(unit.session)
+            login = self._load_login(unit.session)
         user = next((user for user in users if login and user.login == login), None)
         # A file just copied to a server has no logins yet: its users go on choosing their name.
         self.is_decided_by_login = user is not None or (
@@ -191,7 +194,8 @@ class UserAccountsService(BaseService):
                 self._remember(user.name)
         if self.current is None:
             self._own_names = (store.actor, store.person)
-        self.users, self.current = users, user
+        self.users = users
+        self.current = user
         store.user_roles = {user.name: user.role for user in users}
         store.is_user_unknown = self.must_ask
         store.actor, store.person = (user.name, user.name) if user else self._own_names
@@ -202,7 +206,8 @@ class UserAccountsService(BaseService):
 
     def _catch_up_if_allowed(self) -> None:
         if self._catch_up is not None and not self._store.is_read_only:
-            catch_up, self._catch_up = self._catch_up, None
+            catch_up = self._catch_up
+            self._catch_up = None
             catch_up()
 
     def _load_login(self, session: Session) -> str:

@@ -124,7 +124,8 @@ def accept_certain_matches(context: CommandContext, arguments: Any) -> None:
     app = context.app
     rows = _get_service(app).unmatched_lines()
     certain = [MatchLine(line_id=row.id, shares=row.proposals[0].shares) for row in rows if row.is_certain]
-    total, unmatched_count = _get_service(app).match(certain), _get_service(app).detail().waiting_count
+    total = _get_service(app).match(certain)
+    unmatched_count = _get_service(app).detail().waiting_count
     if arguments.json:
         echo_json({"accepted": [match.line_id for match in certain], "total": total, "waiting": unmatched_count})
     else:
@@ -149,7 +150,8 @@ def match_bank_line(context: CommandContext, arguments: Any) -> None:
             last = _build_share(context.app, row, last.amount, arguments.rest)
         _record_match(context, arguments, row, *shares, last)
         return
-    shares, rest = [], row.line.amount
+    shares = []
+    rest = row.line.amount
     dues = [find_due_by_reference(context.app, reference) for reference in arguments.dues]
     for due in dues:
         if part := min(rest, due.balance):
@@ -337,10 +339,13 @@ def import_statements(context: CommandContext, arguments: Any) -> None:
     from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
     from secretariat.features.bank.reading.statement_file import build_columns_answer
 
-    bank, account_id = _get_service(context.app), _find_account_id(context.app, arguments.account)
+    bank = _get_service(context.app)
+    account_id = _find_account_id(context.app, arguments.account)
     answers = {name: value for name in QUESTIONS if name != "state" and (value := getattr(arguments, name))}
     answers |= {f"state {state}": answer for state, answer in arguments.state or ()}
-    results, has_failed, pointed = [], False, parse_map_option(arguments.mapping)
+    results = []
+    has_failed = False
+    pointed = parse_map_option(arguments.mapping)
     for source in arguments.sources:
         try:
             columns = build_columns_answer(bank.propose_columns(Path(source)), pointed) if pointed else {}
@@ -363,7 +368,8 @@ def import_statements(context: CommandContext, arguments: Any) -> None:
                 echo_error(f"  --{unanswered.question.about} {answer}   {meaning}")
         except SecretariatError as error:
             has_failed = True
-            name, message = Path(source).name, str(error)
+            name = Path(source).name
+            message = str(error)
             echo_error(message if name in message else f"{name} : {message}")
             if isinstance(error, AmbiguousAccountError):
                 echo_error(_("  To add it: --new-account; to choose one: --account NAME."))
@@ -391,7 +397,8 @@ def _echo_import_result(result: BankImportResult) -> None:
 def _echo_statement(statement: StatementImportResult) -> None:
     total_text = format_bank_amount(statement.total, statement.currency)
     if statement.first_on and statement.last_on:
-        first, last = format_short_date(statement.first_on), format_short_date(statement.last_on)
+        first = format_short_date(statement.first_on)
+        last = format_short_date(statement.last_on)
         echo(f"  {statement.account}, {first} – {last} : {total_text}")
     for message in format_skipped_line_notices([statement]):
         echo(f"  {message}")
@@ -423,7 +430,8 @@ def list_bank_lines(context: CommandContext, arguments: Any) -> None:
 def check_statements(context: CommandContext, arguments: Any) -> None:
     """Print the bank accounts with their gaps and their balance check; exit with code 1 if there is a gap."""
     bank = _get_service(context.app)
-    accounts, missing = bank.accounts(), bank.statement_issues()
+    accounts = bank.accounts()
+    missing = bank.statement_issues()
     checks = [(detail.account.name, *describe_balance_check(detail)) for detail in bank.detail().accounts]
     if arguments.json:
         echo_json(

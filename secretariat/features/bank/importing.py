@@ -181,7 +181,8 @@ class DuplicateLineDetector:
     """
 
     def __init__(self, session: Session, account: Account, layout: str) -> None:
-        self._session, self._is_online = session, account.kind is AccountKind.ONLINE
+        self._session = session
+        self._is_online = account.kind is AccountKind.ONLINE
         statements = session.scalars(select(BankStatement).filter_by(account_id=account.id)).all()
         self._periods = {(statement.first_on, statement.last_on) for statement in statements}
         self._is_same_layout = {statement.id: statement.layout == layout for statement in statements}
@@ -216,7 +217,8 @@ class DuplicateLineDetector:
         for line in self._deferred:
             if (id_ := self._earlier_pairs.get(line.fingerprint, 0)) in self._get_unpaired(line):
                 self._pair(id_, line)
-        taken, left = set(self._fingerprints.values()), []
+        taken = set(self._fingerprints.values())
+        left = []
         for line in (deferred for deferred in self._deferred if deferred.fingerprint not in taken):
             if id_ := next(
                 (id_ for id_, stored in self._get_unpaired(line).items() if self._is_duplicate(stored, line)), 0
@@ -319,7 +321,8 @@ class DuplicateLineDetector:
 
         Within one layout, a bank only adds or removes words and keeps the reference.
         """
-        text, is_same_reference = self._build_comparison_text(line), stored.reference == line.reference
+        text = self._build_comparison_text(line)
+        is_same_reference = stored.reference == line.reference
         if self._is_online:
             if stored.payment_reference and line.payment_reference:
                 return stored.payment_reference == line.payment_reference
@@ -366,7 +369,9 @@ class StatementImporter:
     ) -> None:
         # Serialise concurrent imports, so that the later one sees these lines.
         unit.session.execute(select(Association.id).with_for_update())
-        self._unit, self._file, self._file_name = unit, file, file_name
+        self._unit = unit
+        self._file = file
+        self._file_name = file_name
         self._chosen_account = None if account_id is None else unit.get(Account, account_id)
         kinds = (AccountKind.ONLINE,) if file.is_online else (AccountKind.BANK, AccountKind.SAVINGS)
         accounts = unit.session.scalars(select(Account).where(Account.kind.in_(kinds)).order_by(Account.id)).all()
@@ -402,7 +407,8 @@ class StatementImporter:
         ``ImplausibleStatementError``.
         """
         sections = self._file.sections
-        total, done = sum(section.count for section in sections), 0
+        total = sum(section.count for section in sections)
+        done = 0
         detectors = [
             DuplicateLineDetector(self._unit.session, account, self._file.layout) for account in self._accounts
         ]
@@ -433,7 +439,8 @@ class StatementImporter:
             instalments[index].identify_refunds(section)
             for refund in detectors[index].iter_refund_lines(section, self._today):
                 rest.append(refund)
-                section.count, section.total = section.count + 1, section.total + refund.amount
+                section.count = section.count + 1
+                section.total = section.total + refund.amount
                 section.pending -= 1
                 section.first_on = min(section.first_on or date.max, refund.booked_on)
                 section.last_on = max(section.last_on or date.min, refund.booked_on)
@@ -448,10 +455,8 @@ class StatementImporter:
                 statement.shared = detectors[index].build_shared_lines()
                 # add the lines dated after the stated balance
                 if totals_after_closing[index] and statement.closing is not None:
-                    statement.closing, statement.closing_on = (
-                        statement.closing + _from_cents(totals_after_closing[index]),
-                        statement.last_on,
-                    )
+                    statement.closing = statement.closing + _from_cents(totals_after_closing[index])
+                    statement.closing_on = statement.last_on
         for account in dict.fromkeys(self._accounts):
             give_opening_balance(self._unit, account)
         return tuple(self._build_result(index, section) for index, section in enumerate(sections))
@@ -506,7 +511,8 @@ class StatementImporter:
         if len(self._signs) > 1:  # next month's file may hold credits only
             saved_answers["signed"] = "yes"
         if (row.account_id, row.answers) != (account_id, saved_answers):
-            row.account_id, row.answers = account_id, saved_answers
+            row.account_id = account_id
+            row.answers = saved_answers
             self._unit.add(row)
 
     def _resolve_account(self, index: int, section: StatementSection) -> Account:
@@ -589,7 +595,9 @@ class StatementImporter:
         if self._file.is_online:  # each form has its own export
             candidates = [account for account in accounts if account.id == usual] or accounts
         else:
-            session, section, layout = self._unit.session, self._file.sections[index], self._file.layout
+            session = self._unit.session
+            section = self._file.sections[index]
+            layout = self._file.layout
             lines = [line for block_section, block in self._first_blocks if block_section == index for line in block]
             fits = [
                 compute_account_fit(session, account, section, lines, None if account.id == usual else layout)
@@ -691,7 +699,9 @@ def take_back_opening_balance(unit: WriteUnit, account: Account, statement: Bank
     """Remove the opening balance that a statement gave its account, unless it counts in a locked period."""
     is_open = (account.opening_counts_from or date.min) >= load_first_unlocked_date(unit.session)
     if is_open and (account.opened_on, account.opening_balance) == find_opening_balance(statement):
-        account.opened_on, account.opening_balance, account.opening_counts_from = None, ZERO, None
+        account.opened_on = None
+        account.opening_balance = ZERO
+        account.opening_counts_from = None
 
 
 def _from_cents(hundredths: int) -> Decimal:

@@ -73,8 +73,11 @@ class BankMatchRecorder:
     """
 
     def __init__(self, unit: WriteUnit, commands: Sequence[MatchLine], today: date) -> None:
-        self._unit, self._commands, self._today = unit, commands, today
-        self._currency, self._open_on = load_currency(unit.session), load_first_unlocked_date(unit.session)
+        self._unit = unit
+        self._commands = commands
+        self._today = today
+        self._currency = load_currency(unit.session)
+        self._open_on = load_first_unlocked_date(unit.session)
         self.lines: dict[int, BankMovement] = {}
         self.has_taken_numbers = False
         self._claimed: set[tuple[int, int]] = set()
@@ -166,9 +169,13 @@ class BankMatchRecorder:
         if amount > 0 and is_personal and not is_grant:
             transaction = Payment()
             self.has_taken_numbers = True
-        transaction.account_id, transaction.paid_on = line.account_id, self._get_booking_date(line)
-        transaction.amount, transaction.method, transaction.is_cleared = amount, _detect_method(line), True
-        transaction.party_id, transaction.reference = party_id, collapse_spaces(line.reference or line.text)
+        transaction.account_id = line.account_id
+        transaction.paid_on = self._get_booking_date(line)
+        transaction.amount = amount
+        transaction.method = _detect_method(line)
+        transaction.is_cleared = True
+        transaction.party_id = party_id
+        transaction.reference = collapse_spaces(line.reference or line.text)
         if party_id is None:
             name = settled[0].counterparty if len(settled) == 1 else ""
             transaction.payer = (name or extract_payer_name(line) or "?") if is_personal else line.payer
@@ -191,7 +198,8 @@ class BankMatchRecorder:
                 raise _refuse(N_("The amount owed has just been paid or changed. Check the amount."))
             self._balances[share.receivable_id] = left - share.amount
             return [SplitDraft(share.amount, share.receivable_id)]
-        session, party_id = self._unit.session, share.party_id or 0
+        session = self._unit.session
+        party_id = share.party_id or 0
         session.execute(select(Receivable.id).where(Receivable.party_id == party_id).with_for_update())
         charges = [] if share.is_credit else self._load_dues(party_id)
         first_ids = [charge.id for charge in charges if charge.year == share.year]
@@ -200,7 +208,8 @@ class BankMatchRecorder:
             charges = self._load_dues(party_id)
         split = split_payment(share.amount, charges, first_ids=first_ids)
         if split.rest and not may_keep_credit:
-            name, owed = self._unit.get(Party, party_id).name, self._format(share.amount - split.rest)
+            name = self._unit.get(Party, party_id).name
+            owed = self._format(share.amount - split.rest)
             raise _refuse(N_("{name} owes only {owed}. Lower this amount."), name=name, owed=owed)
         for due_id, part in split.parts.items():
             self._balances[due_id] -= part
@@ -235,7 +244,8 @@ class BankMatchRecorder:
         return refund_income(self._unit, refund, self._build_splits(share, may_keep_credit=False)[0])
 
     def _refund_credit(self, line: BankMovement, share: BankLineShare) -> Transaction:
-        day, method = self._get_booking_date(line), _detect_method(line)
+        day = self._get_booking_date(line)
+        method = _detect_method(line)
         try:
             refund = refund_credit(self._unit, share.payment_id or 0, -share.amount, day, method, line.account_id)
         except ValidationError as error:
@@ -245,7 +255,8 @@ class BankMatchRecorder:
 
     def _reverse(self, line: BankMovement, share: BankLineShare) -> Iterator[_Link]:
         """Confirm that a payment went back if that was entered already, or else record it."""
-        payment, day = self._unit.get(Payment, share.payment_id or 0), self._get_booking_date(line)
+        payment = self._unit.get(Payment, share.payment_id or 0)
+        day = self._get_booking_date(line)
         _check_counts(payment)
         if day < payment.paid_on:
             raise _refuse(N_("Payment {number} is dated after this line."), number=payment.number)
@@ -258,12 +269,14 @@ class BankMatchRecorder:
         reversal = reverse_payment(self._unit, payment, reason, self._today, day, ending)
         assert reversal is not None
         self._check_amount(payment.number, reversal.amount, share.amount)
-        reversal.account_id, reversal.is_cleared = line.account_id, True
+        reversal.account_id = line.account_id
+        reversal.is_cleared = True
         yield _Link(reversal.id)
 
     def _confirm(self, line: BankMovement, transaction: Transaction, amount: Decimal) -> Iterator[_Link]:
         """Tick an existing transaction, in the line's account and if possible on its date."""
-        unit, day = self._unit, self._get_booking_date(line)
+        unit = self._unit
+        day = self._get_booking_date(line)
         unit.session.execute(select(Transaction.id).where(Transaction.id == transaction.id).with_for_update())
         original = unit.get(Transaction, transaction.payment_id or transaction.id)
         name = original.number or f"« {transaction.description or self._format(abs(transaction.amount))} »"
@@ -281,7 +294,8 @@ class BankMatchRecorder:
         tick_transaction(unit, transaction, line.account_id, is_cleared=True)
         if not is_here and (transfer := move_to_account(unit, transaction, line.account_id, day)):
             yield _Link(transfer.id)
-        typed_on, opened_on = transaction.booked_on or day, unit.get(Account, line.account_id).opened_on
+        typed_on = transaction.booked_on or day
+        opened_on = unit.get(Account, line.account_id).opened_on
         is_transfer = isinstance(transaction, Payment) and transaction.method is PaymentMethod.TRANSFER
         is_dated_by_bank = is_transfer or isinstance(transaction, Reversal)
         # The opening balance includes all earlier transactions, and the bank's did not include this one.

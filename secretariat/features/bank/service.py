@@ -143,10 +143,8 @@ def delete_statement(unit: WriteUnit, statement: BankStatement) -> None:
     matched_ids = set(session.scalars(select(BankMatch.line_id).join(BankLine).where(in_statement)))
     for line in session.scalars(select(BankLine).where(in_statement).order_by(BankLine.id)).all():
         if (new_owner := new_owners.get(line.id)) is not None and new_owner.shared is not None:
-            line.statement_id, line.fingerprint = (
-                new_owner.id,
-                new_owner.shared["prints"].get(str(line.id), line.fingerprint),
-            )
+            line.statement_id = new_owner.id
+            line.fingerprint = new_owner.shared["prints"].get(str(line.id), line.fingerprint)
         elif line.id in matched_ids:
             message = N_("The line “{text}” of {day} is matched. Unmatch it first.")
             raise LineStillMatchedError(message, text=line.text, day=format_short_date(line.booked_on))
@@ -220,7 +218,8 @@ class BankService(ReconciliationActions):
         """Set the closing balance of a statement whose file had none."""
         with self._store.write(N_("Statement balance saved")) as unit:
             statement = unit.get(BankStatement, statement_id)
-            statement.closing, statement.closing_on = closing, statement.last_on
+            statement.closing = closing
+            statement.closing_on = statement.last_on
             give_opening_balance(unit, unit.get(Account, statement.account_id))
 
     def propose_columns(self, source: Path, progress: Progress | None = None) -> ColumnProposal:
@@ -264,10 +263,8 @@ class BankService(ReconciliationActions):
                 importer.store_original(content)
                 importer.remember_answers(answers or {})
                 write.session.flush()
-                findings, long_ago = (
-                    tuple(queries.iter_statement_issues(write.session)),
-                    write.now.date() - _MAX_PLAUSIBLE_AGE,
-                )
+                findings = tuple(queries.iter_statement_issues(write.session))
+                long_ago = write.now.date() - _MAX_PLAUSIBLE_AGE
                 if dry_run:
                     raise _DryRunRollbackError
         except _DryRunRollbackError:

@@ -69,7 +69,8 @@ def get_input_currency(code: str) -> Currency:
 def format_statement_issue(account_finding: AccountFinding) -> str:
     """Describe a gap, balance mismatch or contradiction in an account's statements."""
     finding = account_finding.finding
-    first, last = format_short_date(finding.first_on), format_short_date(finding.last_on)
+    first = format_short_date(finding.first_on)
+    last = format_short_date(finding.last_on)
     amount = format_bank_amount(finding.amount, account_finding.account.currency) if finding.amount is not None else ""
     if finding.kind is FindingKind.SUM:
         return _(
@@ -202,10 +203,8 @@ def format_bank_import_result(result: BankImportResult) -> str:
 
 def format_skipped_line_notices(statements: Sequence[StatementImportResult]) -> list[str]:
     """Return messages about the lines that an import skipped as pending or in a foreign currency."""
-    pending, foreign = (
-        sum(statement.pending_count for statement in statements),
-        sum(statement.foreign_count for statement in statements),
-    )
+    pending = sum(statement.pending_count for statement in statements)
+    foreign = sum(statement.foreign_count for statement in statements)
     messages = (
         ngettext(
             "{count} line that is pending, refused, refunded or paid offline was left out.",
@@ -297,7 +296,8 @@ def format_late_booking(lines: Sequence[tuple[ReconciliationLineRow, Sequence[Ba
 
 def format_match_confirmation(line: BankMovement, shares: Sequence[BankLineShare], currency: str) -> str:
     """Return the confirmation shown after one bank line was matched."""
-    first, amount = shares[0], format_bank_amount(abs(line.amount), currency)
+    first = shares[0]
+    amount = format_bank_amount(abs(line.amount), currency)
     if first.kind is MatchKind.BOUNCE:
         amount = format_bank_amount(-first.amount, currency)
         return _("The payment from {name} bounced. {amount} is owed again.", name=first.name, amount=amount)

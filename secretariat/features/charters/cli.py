@@ -256,7 +256,8 @@ def record_signatures(context: CommandContext, arguments: Any) -> None:
     """Record signatures of a charter. Without ``--signer``, each member's representative signs."""
     from secretariat.features.charters.commands import RecordSignatures, SaveSignature
 
-    app, charter = context.app, _find_charter(context, arguments.text)
+    app = context.app
+    charter = _find_charter(context, arguments.text)
     ids = tuple(find_member_id(app, number) for number in arguments.members)
     common = {
         "pledge_id": charter.id,
@@ -290,7 +291,8 @@ def withdraw_signature(context: CommandContext, arguments: Any) -> None:
     """Record that a signatory, given by name or member number, withdrew from a charter."""
     from secretariat.features.charters.commands import WithdrawSignature
 
-    app, charter = context.app, _find_charter(context, arguments.text)
+    app = context.app
+    charter = _find_charter(context, arguments.text)
     lines = _get_charters(app).detail(charter.id).lines
     ids = [line.id for line in lines if organisation_name_key(line.name) == organisation_name_key(arguments.who)]
     line_id = ids[0] if len(ids) == 1 else find_member_id(app, arguments.who)
@@ -312,10 +314,8 @@ def request_signatures(context: CommandContext, arguments: Any) -> None:
         .build_requests(_find_charter(context, arguments.text).id)
         .without_bounced_addresses(app.outbox.bounced_addresses())
     )
-    recipients, message = (
-        [addressee for addressee in letters.addressees if addressee.exclusion_reason is None],
-        _("Nobody to ask"),
-    )
+    recipients = [addressee for addressee in letters.addressees if addressee.exclusion_reason is None]
+    message = _("Nobody to ask")
     warn_of_missing_sender_details(letters)
     if recipients and not arguments.dry_run:
         if not arguments.target and any(addressee.channel is not Channel.EMAIL for addressee in recipients):
@@ -351,8 +351,10 @@ def request_signatures(context: CommandContext, arguments: Any) -> None:
 
 def print_charter_document(context: CommandContext, arguments: Any) -> None:
     """Write a charter's signatory poster, signing forms or certificates as a PDF."""
-    app, charter = context.app, _find_charter(context, arguments.text)
-    documents, target = _get_documents(app), check_document_path(arguments.target, ending=".pdf")
+    app = context.app
+    charter = _find_charter(context, arguments.text)
+    documents = _get_documents(app)
+    target = check_document_path(arguments.target, ending=".pdf")
     if arguments.action == "wall":
         documents.write_poster(charter.id, target)
     else:

@@ -13,9 +13,15 @@ from secretariat.features.charters.rules import CharterKind, SigningMethod
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.meetings.demo.meetings import compute_board_dates
 
-_SEED, _MAX_MEMBERS = 40, 400
-_CHARTER_AGE, _MANIFESTO_AGE = 700, 120  # days ago
-_SIGNED, _OUTDATED, _SUPPORTING = 121 / 184, 40 / 184, 47 / 184  # TV-NET-09
+_SEED = 40
+_MAX_MEMBERS = 400
+# days ago
+_CHARTER_AGE = 700
+_MANIFESTO_AGE = 120
+# TV-NET-09
+_SIGNED = 121 / 184
+_OUTDATED = 40 / 184
+_SUPPORTING = 47 / 184
 _CHARTER = (
     "Nous disons clairement ce que nous savons faire.",
     "Nous protégeons les données que l’on nous confie.",
@@ -42,7 +48,8 @@ def create_demo_charters(services: Application, profile: DemoProfile, today: dat
 
     Two thirds of the members sign the charter's current version; none signs before joining.
     """
-    charters, random = services.service(ChartersService), Random(_SEED)
+    charters = services.service(ChartersService)
+    random = Random(_SEED)
 
     def ago(days: int) -> date:
         return today - timedelta(days=days)
@@ -87,7 +94,9 @@ def create_demo_charters(services: Application, profile: DemoProfile, today: dat
         : round(count * _SIGNED)
     ]
     random.shuffle(second_signers)
-    half, most, public = len(second_signers) // 2, len(second_signers) * 4 // 5, len(second_signers) * 19 // 20
+    half = len(second_signers) // 2
+    most = len(second_signers) * 4 // 5
+    public = len(second_signers) * 19 // 20
     sign(charter, second_signers[:half], adopted - 7, SigningMethod.MEETING)
     sign(charter, second_signers[half:most], adopted - 22, SigningMethod.FORM)
     sign(charter, second_signers[most:public], 19)

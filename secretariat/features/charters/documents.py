@@ -37,7 +37,9 @@ _TEXT_SIZES = (13.0, 12.0, 11.0, 10.0, 9.0)
 # (columns, font size), largest first
 _POSTER_LAYOUTS = ((2, 14.0), (2, 12.0), (3, 10.0), (3, 9.0), (3, 8.0), (3, 7.0))
 _DENSE = 8.0
-_GUTTER, _FIRST_PAGE_HEIGHT, _NEXT_PAGE_HEIGHT = 6.0, 236.0, 248.0
+_GUTTER = 6.0
+_FIRST_PAGE_HEIGHT = 236.0
+_NEXT_PAGE_HEIGHT = 248.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -136,13 +138,16 @@ def _lay_out_poster(poster: SignatoryPoster, head: Letterhead, columns: int, siz
     note = Block((gap(3.0), *paragraph(poster.note, size=9.0, pitch=4.5, fill=INK_SOFT)) if poster.note else ())
     wide = (TEXT_WIDTH - _GUTTER * (columns - 1)) / columns
     heights = [sum_strip_heights(_lay_out_entry(entry, MARGIN, wide, size)) for entry in poster.names]
-    available, pages, start = _FIRST_PAGE_HEIGHT - sum_strip_heights((*heading.strips, *count.strips)), [], 0
+    available = _FIRST_PAGE_HEIGHT - sum_strip_heights((*heading.strips, *count.strips))
+    pages = []
+    start = 0
     while start < len(heights):
         # The last page has columns of about the same height.
         even = sum(heights[start:]) / columns + max(heights[start:])
         placed: list[tuple[float, Strip]] = []
         for rank in range(columns):
-            top, x = 0.0, MARGIN + rank * (wide + _GUTTER)
+            top = 0.0
+            x = MARGIN + rank * (wide + _GUTTER)
             while start < len(heights) and (not top or top + heights[start] <= min(available, even - 0.01)):
                 for strip in _lay_out_entry(poster.names[start], x, wide, size):
                     placed.append((top, strip))
@@ -156,7 +161,8 @@ def _lay_out_poster(poster: SignatoryPoster, head: Letterhead, columns: int, siz
 
 def _lay_out_entry(entry: tuple[str, str, str], x: float, wide: float, size: float) -> list[Strip]:
     name, day, signer = entry
-    small, pitch = max(size * 0.68, 6.0), size * 0.42
+    small = max(size * 0.68, 6.0)
+    pitch = size * 0.42
     used = measure_text(day, Face.REGULAR, small) / MM
     lines = paragraph(name, x=x, wide=wide - used - 1.5, size=size, pitch=pitch, face=Face.SEMIBOLD)
     dated = PlacedText(x + wide - used, lines[-1].texts[0].baseline, ((Face.REGULAR, day),), small, INK_SOFT, PARAGRAPH)
@@ -181,7 +187,8 @@ def _format_subtitle(charter: CharterRow) -> str:
 
 def build_signing_form(charter: CharterRow, line: SignatoryLine | None) -> CharterSigningForm:
     """Build the charter's signing form in a signatory's name, or a blank one if ``line`` is None."""
-    edition, is_person = charter.edition, line is not None and line.is_person
+    edition = charter.edition
+    is_person = line is not None and line.is_person
     is_manifesto = charter.kind is CharterKind.MANIFESTO
     name = line.name if line else _("The signatory named below")
     if line is not None and line.representative and not is_person:
@@ -245,7 +252,8 @@ class CharterLetters(LetterCorrespondence):
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Build the template values for the charter, its edition and the addressee's signature."""
-        charter, line = self.detail.charter, self._lines[addressee.party_id]
+        charter = self.detail.charter
+        line = self._lines[addressee.party_id]
         signed = line.signature
         return {
             "pledge": charter.title,
@@ -262,7 +270,8 @@ class CharterLetters(LetterCorrespondence):
         files = super().build_enclosures(addressee, keys)
         if SIGNING_FORM_KEY not in keys:
             return files
-        charter, page = self.detail.charter, io.BytesIO()
+        charter = self.detail.charter
+        page = io.BytesIO()
         write_signing_forms(page, self.head, [build_signing_form(charter, self._lines[addressee.party_id])])
         return (
             *files,

@@ -59,9 +59,11 @@ class CharterDocumentsService(LetterServiceBase):
         Without ``only`` (line ids), addresses all who have yet to sign, and sets aside those already asked.
         """
         with self._store.read() as unit:
-            session, on = unit.session, self._today(unit)
+            session = unit.session
+            on = self._today(unit)
             detail = queries.load_charter_detail(session, pledge_id, on)
-            edition, lines = detail.charter.edition, [line for line in detail.lines if line.id in only] or detail.to_ask
+            edition = detail.charter.edition
+            lines = [line for line in detail.lines if line.id in only] or detail.to_ask
             recipients = _load_recipients(session, on, lines)
             already_sent = (
                 {}
@@ -97,7 +99,8 @@ class CharterDocumentsService(LetterServiceBase):
     def build_certificates(self, pledge_id: int, only: Collection[int] = ()) -> CharterLetters:
         """Build certificates of signature for all valid signatories, or ``only`` some line ids."""
         with self._store.read() as unit:
-            session, on = unit.session, self._today(unit)
+            session = unit.session
+            on = self._today(unit)
             detail = queries.load_charter_detail(session, pledge_id, on)
             lines = [line for line in detail.signatories if line.id in only or not only]
             recipients = _load_recipients(session, on, lines)

@@ -87,7 +87,8 @@ def load_charter_detail(session: Session, pledge_id: int, on: date, only: int | 
     request_dates, pending_mailings = _load_request_status(session, charter.edition.id)
     lines = []
     for key in parties.keys() | signed.keys():
-        signatures, party = sort_signatures_as_of(signed.get(key, ()), on), parties.get(key)
+        signatures = sort_signatures_as_of(signed.get(key, ()), on)
+        party = parties.get(key)
         if not signatures and key not in members:
             continue
         if party is None:

@@ -112,7 +112,8 @@ class ChartersService(BaseService):
                         date=format_date(first_signed_on),
                     )
             edition.number = len(earlier_editions) + 1
-            edition.text, edition.dated_on = command.text.strip(), command.dated_on
+            edition.text = command.text.strip()
+            edition.dated_on = command.dated_on
             edition.adopted_by = command.adopted_by
             unit.add(edition)
             if editions:
@@ -155,7 +156,8 @@ class ChartersService(BaseService):
         """
         with self._store.write("") as unit:
             detail = queries.load_charter_detail(unit.session, command.pledge_id, self._today(unit))
-            charter, number = detail.charter, command.number or detail.charter.edition.number
+            charter = detail.charter
+            number = command.number or detail.charter.edition.number
             edition = next((candidate for candidate in charter.editions if candidate.number == number), None)
             if edition is None:
                 raise _build_field_error("number", N_("This text has no version {number}."), number=number)
@@ -205,10 +207,8 @@ class ChartersService(BaseService):
         Raises ``UserError`` if a selected party may not sign or all have already signed.
         """
         with self._store.write("") as unit:
-            detail, selected_ids = (
-                queries.load_charter_detail(unit.session, command.pledge_id, self._today(unit)),
-                set(command.line_ids),
-            )
+            detail = queries.load_charter_detail(unit.session, command.pledge_id, self._today(unit))
+            selected_ids = set(command.line_ids)
             if selected_ids - {line.id for line in detail.lines if line.is_counted}:
                 raise UserError(N_("One of the selected lines is not a current member. Untick it."))
             lines = [
@@ -285,7 +285,8 @@ class ChartersService(BaseService):
         self._attach_file(CharterEdition, edition_id, path)
 
     def _attach_file(self, kind: type[CharterSignature | CharterEdition], row_id: int, path: Path) -> None:
-        content, media_type = read_attachment_file(path), guess_type(path.name)[0] or "application/octet-stream"
+        content = read_attachment_file(path)
+        media_type = guess_type(path.name)[0] or "application/octet-stream"
         with self._store.write("") as unit:
             unit.label(N_("“{file}” attached"), file=path.name)
             _load_record(unit, kind, row_id).digest = store_attachment(

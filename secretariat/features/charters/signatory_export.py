@@ -81,14 +81,16 @@ def export_signatories(target: Path, detail: CharterDetail) -> int:
 def _render_html(detail: CharterDetail) -> str:
     items = []
     for line in detail.published:
-        day, signer = line.signatures[0].signed_on, format_public_signer(line)
+        day = line.signatures[0].signed_on
+        signer = format_public_signer(line)
         fragments = (
             f"<strong>{escape(line.name)}</strong>",
             escape(signer),
             f'<time datetime="{day}">{format_date(day)}</time>',
         )
         items.append(f"<li>{' · '.join(filter(None, fragments))}</li>")
-    counted, note = format_signatory_count(detail), format_unnamed_count(detail)
+    counted = format_signatory_count(detail)
+    note = format_unnamed_count(detail)
     return _PAGE.format(
         language=get_language(),
         title=escape(detail.charter.title),

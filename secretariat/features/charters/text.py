@@ -53,11 +53,9 @@ def format_signature_rate(detail: CharterDetail) -> str:
 
     If non-members signed too, gives the total and the number of members instead.
     """
-    signed, members, everybody = (
-        detail.count_members((SignatureStatus.SIGNED,)),
-        detail.count_members(),
-        len(detail.signatories),
-    )
+    signed = detail.count_members((SignatureStatus.SIGNED,))
+    members = detail.count_members()
+    everybody = len(detail.signatories)
     if everybody > signed or not members:
         return ngettext(
             "{count} signatory, members: {members}",

@@ -92,7 +92,8 @@ def show_journal(context: CommandContext, arguments: Any) -> None:
     from secretariat.features.closing.documents.export_tables import iter_fec_lines
 
     accounts = context.app.closing.accounts(_parse_period(context.app, arguments))
-    lines, currency_code = iter_fec_lines(accounts), accounts.association.currency
+    lines = iter_fec_lines(accounts)
+    currency_code = accounts.association.currency
     if arguments.json:
         echo_json_rows(lines, "entry=number on journal=book piece account account_name member=party label debit credit")
         return

@@ -54,7 +54,8 @@ class _FactExtractor:
     """Extract the dated facts of each kind of row, for comparison up to the last locked date."""
 
     def __init__(self, session: Session, until: date) -> None:
-        self._session, self._until = session, until
+        self._session = session
+        self._until = until
         self._booking_dates: dict[int, date | None] = {}
 
     def iter_account_facts(self, row: Any) -> Iterator[_Fact]:
@@ -149,7 +150,8 @@ def check_period_unlocked(unit: WriteUnit) -> None:
     until = locks[-1].until
     extractor = _FactExtractor(unit.session, until)
     for kind in kinds:
-        added, rows = Counter[_Fact](), dict[_Fact, Any]()
+        added = Counter[_Fact]()
+        rows = dict[_Fact, Any]()
         for before, after in _iter_changed_rows(unit, kind):
             for row, sign in ((before, -1), (after, 1)):
                 for fact in LOCKED_TABLES[kind](extractor, row) if row else ():

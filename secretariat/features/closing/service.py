@@ -54,7 +54,8 @@ class PeriodLockActions(BaseService):
     def lock(self, until: date) -> None:
         """Lock the accounts up to and including a date. Raises ``InvalidLockDateError``."""
         with self._store.write(N_("Accounts locked until {date}"), date=format_short_date(until)) as unit:
-            locks, today = load_and_hold_active_locks(unit.session, is_exclusive=True), self._today(unit)
+            locks = load_and_hold_active_locks(unit.session, is_exclusive=True)
+            today = self._today(unit)
             if until >= today:
                 raise InvalidLockDateError(
                     N_("This period is not over. You can lock it from {date}."),
@@ -65,7 +66,8 @@ class PeriodLockActions(BaseService):
                     N_("The accounts are already locked until {date}."), date=format_short_date(locks[-1].until)
                 )
             _restate_later_openings(unit, until)
-            basis, person = load_accounting_basis(unit.session).value, self._store.person
+            basis = load_accounting_basis(unit.session).value
+            person = self._store.person
             unit.add(PeriodLock(until=until, locked_on=today, locked_by=person, basis=basis))
             unit.is_undoable = False
 
@@ -76,17 +78,16 @@ class PeriodLockActions(BaseService):
         """
         message = N_("Accounts unlocked from {date} on: {reason}")
         with self._store.write(message, date=format_short_date(command.first_on), reason=command.reason) as unit:
-            locks, day_before = (
-                load_and_hold_active_locks(unit.session, is_exclusive=True),
-                command.first_on - timedelta(days=1),
-            )
+            locks = load_and_hold_active_locks(unit.session, is_exclusive=True)
+            day_before = command.first_on - timedelta(days=1)
             lifted = [lock for lock in locks if lock.until > day_before]
             if not lifted:
                 raise InvalidLockDateError(
                     N_("Nothing is locked from {date} on."), date=format_short_date(command.first_on)
                 )
             for lock in lifted:
-                lock.unlocked_on, lock.reason = self._today(unit), command.reason
+                lock.unlocked_on = self._today(unit)
+                lock.reason = command.reason
             has_past = (queries.load_first_date(unit.session) or date.max) <= day_before
             if has_past and all(lock.until != day_before for lock in locks):
                 unit.add(
@@ -113,7 +114,8 @@ def _restate_later_openings(unit: WriteUnit, until: date) -> None:
     balances = load_account_balances(unit.session, until, date.max)
     for account in unit.session.scalars(select(Account).where(Account.opened_on > first_on)).all():
         if (account.opening_counts_from or date.min) <= until:
-            account.opened_on, account.opening_balance = first_on, balances[account.id]
+            account.opened_on = first_on
+            account.opening_balance = balances[account.id]
 
 
 class EmptyPeriodError(UserError):
@@ -174,10 +176,8 @@ class ClosingService(PeriodLockActions):
             ]
             head = build_letterhead(accounts.association, load_logo(unit.session))
             archive = AccountantArchive(accounts, pieces, head, originals, receipts)
-            contents, fingerprint = (
-                "/".join((*archive.names, *(name for name, _content in receipts))),
-                archive.compute_fingerprint(),
-            )
+            contents = "/".join((*archive.names, *(name for name, _content in receipts)))
+            fingerprint = archive.compute_fingerprint()
             previous = _find_reusable_archive(unit.session, accounts, contents, fingerprint)
         with write_atomically(target) as partial, make_folder_beside(partial) as folder:
             try:

@@ -40,7 +40,8 @@ def format_basis(accounts: PeriodAccounts) -> str:
 
 def list_result_lines(accounts: PeriodAccounts) -> list[tuple[str, Decimal]]:
     """Return ``(label, amount)`` for a period's income, expenses and result, then for each account at its end."""
-    income, expenses = -accounts.net_amount("7"), accounts.net_amount("6")
+    income = -accounts.net_amount("7")
+    expenses = accounts.net_amount("6")
     balances: dict[str, Decimal] = {}
     for entry in accounts.entries:
         for line in entry.lines:
@@ -57,7 +58,8 @@ def list_result_lines(accounts: PeriodAccounts) -> list[tuple[str, Decimal]]:
 
 def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
     """Return ``(title, effect on the accounts)`` for a closing issue; ``code`` is the currency."""
-    count, amount = gap.count, _format_received_and_spent(gap, code) if gap.spent else format_money(gap.amount, code)
+    count = gap.count
+    amount = _format_received_and_spent(gap, code) if gap.spent else format_money(gap.amount, code)
     first, last = map(format_short_date, gap.days) if gap.days else ("", "")
     match gap.lack:
         case ClosingIssueKind.NO_OPENING:
@@ -108,7 +110,8 @@ def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
 
 def _format_received_and_spent(gap: ClosingIssue, code: str) -> str:
     """Format the received and spent amounts separately, since their net matches no account balance."""
-    received, spent = gap.spent + (gap.amount or 0), format_money(gap.spent, code)
+    received = gap.spent + (gap.amount or 0)
+    spent = format_money(gap.spent, code)
     if not received:
         return _("{spent} spent", spent=spent)
     return _("{came} received and {spent} spent", came=format_money(received, code), spent=spent)

@@ -20,7 +20,9 @@ from secretariat.features.members.rules import State
 if TYPE_CHECKING:
     from secretariat.application import Application
 
-LOTS, TERM_YEARS, ELECTED_LOT = 3, 3, 2
+LOTS = 3
+TERM_YEARS = 3
+ELECTED_LOT = 2
 _HISTORY_FROM = date(2018, 1, 1)
 _BUREAU = (
     (MandateFunction.CO_PRESIDENT, 0),
@@ -108,7 +110,8 @@ def create_demo_mandates(app: Application, board: DemoBoard, elected_on: date, c
         for rank in count(1):
             if since < _HISTORY_FROM:
                 break
-            until, since = since - timedelta(days=1), date(since.year - TERM_YEARS, 6, 12)
+            until = since - timedelta(days=1)
+            since = date(since.year - TERM_YEARS, 6, 12)
             holder = (
                 person
                 if rank == 1 and index % 2 == 0
@@ -266,7 +269,8 @@ def choose_board(
 
 def _pick_one_per_organisation(people: list[CommitteePersonChoice], count: int) -> list[CommitteePersonChoice]:
     """Return the first ``count`` people who belong to different organisations."""
-    chosen, seen = [], set()
+    chosen = []
+    seen = set()
     for person in people:
         if person.organisation_id not in seen:
             seen.add(person.organisation_id)

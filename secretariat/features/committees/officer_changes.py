@@ -145,7 +145,8 @@ def seat_officers(unit: WriteUnit, renewal: CommitteeRenewal) -> dict[str, Any]:
 
 def unseat_officers(unit: WriteUnit, changes: Mapping[str, Any]) -> None:
     """Reverse :func:`seat_officers`. Values that the user changed since are kept."""
-    session, day = unit.session, date.fromisoformat(changes["day"])
+    session = unit.session
+    day = date.fromisoformat(changes["day"])
     for mandate in filter(None, (session.get(Mandate, mandate_id) for mandate_id in changes["added"])):
         for successor in session.scalars(select(Mandate).where(Mandate.replaces_id == mandate.id)):
             successor.replaces_id = mandate.replaces_id
@@ -328,7 +329,8 @@ class _Seating:
                 ratified_on=mandate.ratified_on,
                 replaces_id=mandate.id,
             )
-        following.ended_on, following.end_reason = mandate.ended_on, mandate.end_reason
+        following.ended_on = mandate.ended_on
+        following.end_reason = mandate.end_reason
         self._update(mandate, ended_on=self._day)
         if offices or is_elected or not is_bureau:
             self._add(following, offices)

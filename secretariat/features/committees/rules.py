@@ -176,7 +176,8 @@ def do_periods_overlap(first: tuple[date, date | None], second: tuple[date, date
 
     This allows re-election on a mandate's last date.
     """
-    (one_start, one_end), (two_start, two_end) = first, second
+    one_start, one_end = first
+    two_start, two_end = second
     if one_start == two_start:
         return True
     return (two_end is None or one_start < two_end) and (one_end is None or two_start < one_end)

@@ -342,7 +342,8 @@ class CommitteesService(BaseService):
     def overview(self) -> tuple[CommitteeDetail, ...]:
         """Return today's details of each committee, with the next assembly and the warnings that meetings know of."""
         with self._store.read() as unit:
-            session, today = unit.session, self._today(unit)
+            session = unit.session
+            today = self._today(unit)
             assembly_on = min((day for load in ASSEMBLY_DATES.all() for day in load(session, today)), default=None)
             warnings = defaultdict(list)
             for load_warnings in COMMITTEE_WARNINGS.all():
@@ -376,7 +377,8 @@ class CommitteesService(BaseService):
         with self._store.write(N_("Declaration of the officers recorded")) as unit:
             row = officers_and_declarations.find_declaration(unit.session, command.changed_on)
             row = row or Declaration(changed_on=command.changed_on)
-            row.declared_on, row.receipt = command.declared_on, collapse_spaces(command.receipt)
+            row.declared_on = command.declared_on
+            row.receipt = collapse_spaces(command.receipt)
             return unit.add(row).id
 
     def print_officers(

@@ -86,7 +86,8 @@ def _give_full_role(app: Application, name: str) -> bool:
 
 def _render_note(app: Application, file_name: str, message: str, successor: str) -> bytes:
     """Return the note as a PDF, with lists shortened until it fits on one page."""
-    today, letterhead = app.today, app.association.letterhead()
+    today = app.today
+    letterhead = app.association.letterhead()
     prepared = join_details(format_date(today), app.store.person)
     steps = _number(_iter_opening_steps(app, file_name, successor))
     instructions = (
@@ -163,7 +164,8 @@ def _iter_left_behind(app: Application) -> Iterator[str]:
 def _iter_subjects(app: Application, today: date) -> Iterator[tuple[str, list[str]]]:
     """Yield the title and the lines of each row of the note's table."""
     with app.store.read() as unit:
-        member_count, tasks = count_active_members(unit.session, today), load_tasks(unit.session)
+        member_count = count_active_members(unit.session, today)
+        tasks = load_tasks(unit.session)
     period = app.association.period()
     year = _("Season {year}") if period.starts_on.month != 1 else _("Year {year}")
     yield year.format(year=period.label), [ngettext("{count} member", "{count} members", member_count)]
@@ -192,7 +194,8 @@ def _format_todo(item: TodoItem) -> str:
 
 def _iter_officers(app: Application, today: date) -> Iterator[str]:
     with app.store.read() as unit:
-        officers, mandates = load_officers(unit.session, today), load_mandate_rows(unit.session, today)
+        officers = load_officers(unit.session, today)
+        mandates = load_mandate_rows(unit.session, today)
     # An office may be listed in the board and in the bureau: keep the mandate that ends first.
     offices = {
         (mandate.person_id, mandate.title): mandate
@@ -209,7 +212,8 @@ def _iter_officers(app: Application, today: date) -> Iterator[str]:
 
 def _iter_amounts(app: Application, today: date) -> Iterator[str]:
     with app.store.read() as unit:
-        rows, currency = load_unsettled_rows(unit.session, today), load_currency(unit.session)
+        rows = load_unsettled_rows(unit.session, today)
+        currency = load_currency(unit.session)
     owed = [row for row in rows if row.balance > 0]
     for sentence, balances in (
         (_("{amount} of dues to receive"), [row.balance for row in owed if row.kind is ReceivableKind.DUE]),

@@ -109,7 +109,8 @@ def iter_other_debt_todos(debts: DebtsDetail, *, has_list: bool) -> Iterator[Tod
     if not (late := [debt for row in debts.others for debt in row.dues if debt.overdue]):
         return
     route: Route
-    verb, route = pgettext("dues", "Remind"), SendReceivableRemindersRoute()
+    verb = pgettext("dues", "Remind")
+    route = SendReceivableRemindersRoute()
     if not (to_remind := debts.list_others_to_remind()):
         verb, route = (
             (_("See"), LateDuesRoute()) if has_list else (_("Record a payment"), CollectReceivableRoute(late[0].id))
@@ -162,7 +163,8 @@ def _format_overdue_total(rows: Iterable[DebtRow], debts: DebtsDetail) -> str:
 
 def load_campaign_todos(app: Application, today: date) -> Iterator[TodoItem]:
     """Yield to-do items for the calls for dues and for the headcounts that they depend on."""
-    detail, mailings = app.dues.campaign_detail(None, today), app.outbox.mailings()
+    detail = app.dues.campaign_detail(None, today)
+    mailings = app.outbox.mailings()
     if not app.member_kind.has_organisations:
         yield from _iter_season_todos(app, detail, today)
         yield from _iter_renewal_todos(app)
@@ -300,7 +302,8 @@ def _iter_headcount_todos(
     """
     if (campaign := campaign_detail.campaign) is None:
         return
-    to_correct, missing_count = headcounts.to_correct, headcounts.silent_count
+    to_correct = headcounts.to_correct
+    missing_count = headcounts.silent_count
     is_request_sent = any(mailing.kind == REQUEST and mailing.about_id == campaign.id for mailing in mailings)
     if to_correct.count:
         title = ngettext(

@@ -56,14 +56,17 @@ def iter_payment_entries(session: Session, _now: datetime, _today: date) -> Iter
         Payment.note,
         Payment.cancelled_on,
     ).outerjoin(Party, Party.id == Payment.party_id)
-    format_amount, category = cache(partial(format_money, currency=load_currency(session))), _("Payment")
+    format_amount = cache(partial(format_money, currency=load_currency(session)))
+    category = _("Payment")
     context_words = _("paid dues amount")
-    rows, method_labels = session.execute(query), {method: _(label) for method, label in PAYMENT_METHOD_LABELS.items()}
+    rows = session.execute(query)
+    method_labels = {method: _(label) for method, label in PAYMENT_METHOD_LABELS.items()}
     for id_, name, payer, number, day, amount, method, means_name, cheque, reference, note, cancelled_on in rows:
         means = means_name or method_labels[method]
         method_text = f"{means} {cheque}".strip()
         detail = join_details(name or payer, method_text, _("cancelled") if cancelled_on else "")
-        route, source = PaymentRoute(id_), SearchEntrySource(name or payer, join_details(category, number))
+        route = PaymentRoute(id_)
+        source = SearchEntrySource(name or payer, join_details(category, number))
         yield SearchEntry(
             SearchGroup.PAYMENTS,
             route,
@@ -84,7 +87,8 @@ def iter_due_entries(session: Session, _now: datetime, today: date) -> Iterator[
         Party, Party.id == Due.party_id
     )
     format_amount = cache(partial(format_money, currency=load_currency(session)))
-    category, kind = _("Dues"), _("call for dues owes")
+    category = _("Dues")
+    kind = _("call for dues owes")
     for party_id, name, reference, amount, day in session.execute(
         query.where(Due.cancelled_on.is_(None), Due.ends_on >= today - _SEARCHED_DUES_AGE)
     ):

@@ -157,7 +157,8 @@ def _format_skipped_hint() -> str:
 
 
 def _serialize_step(step: ParticipantImportStep) -> dict[str, Any]:
-    person, registration = step.participant, step.registration
+    person = step.participant
+    registration = step.registration
     return {
         "line": step.line.number or None,
         "name": step.name,
@@ -317,7 +318,8 @@ def write_calendar(context: CommandContext, arguments: Any) -> None:
 
 def copy_events(context: CommandContext, arguments: Any) -> None:
     """Copy events to new dates and print the copies; ``--dry-run`` only prints."""
-    app, defaults = context.app, context.app.events.defaults()
+    app = context.app
+    defaults = context.app.events.defaults()
     rows = [app.events.detail(event_id).row for event_id in dict.fromkeys(arguments.events)]
     on, until = (
         parse_date(text, DateTense.COMING, defaults.today) if text else None for text in (arguments.on, arguments.until)

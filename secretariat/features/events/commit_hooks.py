@@ -49,7 +49,8 @@ _STATES_TO_NOTIFY = EXPECTED | {RegistrationState.WAITING}
 
 def update_tickets_before_commit(unit: WriteUnit) -> None:
     """Correct what places owe after an action, an undo or a redo that changed registrations, events or payments."""
-    first, session = len(unit.row_changes), unit.session
+    first = len(unit.row_changes)
+    session = unit.session
     spans = []
     for change in unit.row_changes:
         if change.table == Registration.__tablename__ and (
@@ -155,7 +156,8 @@ def _build_date_notices(unit: WriteUnit) -> Iterator[str]:
     for event_id in unit.find_changed_rows(Event, "starts_at"):
         event = unit.get(Event, event_id)
         zone = ZoneInfo(event.time_zone)
-        day, today = event.starts_at.astimezone(zone).date(), unit.now.astimezone(zone).date()
+        day = event.starts_at.astimezone(zone).date()
+        today = unit.now.astimezone(zone).date()
         if warning := format_date_warning(day, today, association_queries.load_territory(unit.session)):
             yield warning
 

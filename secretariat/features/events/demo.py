@@ -129,7 +129,8 @@ def _generate_registrations(
     registered = datetime.combine(min(day, today) - timedelta(days=random.randint(3, 30)), time(10), zone)
     rows = []
     for position, guest in enumerate(attendees):
-        state, arrived = RegistrationState.REGISTERED, None
+        state = RegistrationState.REGISTERED
+        arrived = None
         chance = random.random()
         if day < today:
             state = (
@@ -161,8 +162,12 @@ def _generate_registrations(
 _SEED = 39
 _EVENT_RATIOS = (1, 0.945, 0.86)
 """Number of events relative to the report year, indexed by the number of years before it."""
-_NEVER, _SELDOM, _FAITHFUL, _EXCUSED = 0.12, 0.3, 0.75, 0.17
-_FEATURED_COUNT, _POOL_SIZE = 60, 600
+_NEVER = 0.12
+_SELDOM = 0.3
+_FAITHFUL = 0.75
+_EXCUSED = 0.17
+_FEATURED_COUNT = 60
+_POOL_SIZE = 600
 
 
 def apply_attendance_habits(events: Sequence[BulkEvent], guests: Sequence[DemoAttendee]) -> list[BulkEvent]:
@@ -170,7 +175,8 @@ def apply_attendance_habits(events: Sequence[BulkEvent], guests: Sequence[DemoAt
 
     The firms of board members keep their registrations.
     """
-    random, affinity = Random(_SEED), _compute_affinities(guests)
+    random = Random(_SEED)
+    affinity = _compute_affinities(guests)
     faithful = [guest for guest in guests[:_POOL_SIZE] if affinity[guest.organisation_id] > _FAITHFUL]
     others = [guest for guest in guests[:_POOL_SIZE] if affinity[guest.organisation_id] > _SELDOM]
 
@@ -207,7 +213,8 @@ def generate_past_events(
     profile: DemoProfile, today: date, city: str, guests: Sequence[DemoAttendee], members: Sequence[NewMemberData]
 ) -> list[BulkEvent]:
     """Generate free, held events for the two previous years. Members who joined later attend only rarely."""
-    random, affinity = Random(_SEED), _compute_affinities(guests)
+    random = Random(_SEED)
+    affinity = _compute_affinities(guests)
     joined = {member.name: member.joined_on or date.max for member in members}
     events: list[BulkEvent] = []
     for years_back in (1, 2):
@@ -228,7 +235,8 @@ def generate_past_events(
 
 def _compute_affinities(guests: Sequence[DemoAttendee]) -> dict[int, float]:
     """Return each organisation's tendency to attend, from 0 to 1. Those featured in the demo do attend."""
-    random, featured_ids = Random(_SEED), {guest.organisation_id for guest in (*guests[:_FEATURED_COUNT], *guests[-3:])}
+    random = Random(_SEED)
+    featured_ids = {guest.organisation_id for guest in (*guests[:_FEATURED_COUNT], *guests[-3:])}
     firms = sorted({guest.organisation_id for guest in guests})
     return {firm: random.uniform(_SELDOM, 1) if firm in featured_ids else random.random() ** 1.3 for firm in firms}
 
@@ -242,7 +250,8 @@ def _compute_draw_weight(affinity: float, *, has_joined: bool) -> int:
 def _generate_past_event(
     random: Random, profile: DemoProfile, details: EventFields, rank: int, pool: Sequence[DemoAttendee]
 ) -> BulkEvent:
-    day, count = details.starts_on, round(estimate_max_attendance(profile, details) * random.uniform(0.55, 0.82))
+    day = details.starts_on
+    count = round(estimate_max_attendance(profile, details) * random.uniform(0.55, 0.82))
     attendees = list(dict.fromkeys(random.choices(pool, k=3 * count) if pool else ()))[:count]
     begins = datetime.combine(day, details.starts, ZoneInfo(profile.time_zone)).astimezone(UTC)
     return BulkEvent(
@@ -270,7 +279,8 @@ def _generate_past_registrations(
 
 def create_demo_events(demo: DemoContext) -> dict[int, BulkEvent]:
     """Save the events of this year and the past ones with their registrations, and return them by id."""
-    profile, today = demo.profile, demo.today
+    profile = demo.profile
+    today = demo.today
     guests = [
         DemoAttendee(person.person_id, person.organisation_id, person.name, person.organisation, "")
         for person in demo.people

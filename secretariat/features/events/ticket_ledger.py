@@ -61,8 +61,10 @@ class TicketLedger:
     """Write the receivables and transactions of registrations within one unit of work."""
 
     def __init__(self, unit: WriteUnit) -> None:
-        self._unit, self._session = unit, unit.session
-        self._today, self.open_on = load_today(unit), load_first_unlocked_date(unit.session)
+        self._unit = unit
+        self._session = unit.session
+        self._today = load_today(unit)
+        self.open_on = load_first_unlocked_date(unit.session)
         self._category_ids: dict[CategoryKey, int] = {}
         self._events: dict[int, Event] = {}
 
@@ -181,7 +183,8 @@ class TicketLedger:
         values = []
         for row, reference in zip(rows, self._take_references(len(rows)), strict=True):
             event = self._get_event(row)
-            day, zone = _get_day(event), ZoneInfo(event.time_zone)
+            day = _get_day(event)
+            zone = ZoneInfo(event.time_zone)
             called_on = max(self.open_on, min(day, row.registered_at.astimezone(zone).date()))
             values.append(
                 {
@@ -203,8 +206,10 @@ class TicketLedger:
 
     def _update_labels(self, row: Registration, receivable: TicketReceivable) -> None:
         """Update a receivable's text, debtor, dates and category, as far as the lock allows."""
-        event, party_id = self._get_event(row), row.organisation_id or row.person_id
-        day, is_open = _get_day(event), receivable.called_on >= self.open_on
+        event = self._get_event(row)
+        party_id = row.organisation_id or row.person_id
+        day = _get_day(event)
+        is_open = receivable.called_on >= self.open_on
         receivable.description = _describe(event, row)
         if party_id != receivable.party_id:
             invoiced_party = (
@@ -215,13 +220,15 @@ class TicketLedger:
             if self._is_unlocked(receivable):
                 receivable.party_id = party_id
             elif receivable.party_id is not None:
-                receivable.booked_to, receivable.party_id = receivable.booked_to or receivable.party_id, party_id
+                receivable.booked_to = receivable.booked_to or receivable.party_id
+                receivable.party_id = party_id
         if receivable.party_id == party_id:
             receivable.counterparty = _get_counterparty(row)
         if is_open:
             receivable.called_on = max(self.open_on, min(day, receivable.called_on))
         if is_open or min(day, receivable.starts_on) >= self.open_on:
-            receivable.starts_on, receivable.ends_on = day, _get_last_day(event)
+            receivable.starts_on = day
+            receivable.ends_on = _get_last_day(event)
             receivable.due_on = max(day, receivable.called_on)
         if receivable.finance_category_id != self._get_category_id(event) and self._is_unlocked(receivable):
             receivable.finance_category_id = self._get_category_id(event)

@@ -101,7 +101,8 @@ def build_archived_vote_file(preview: VoteImportPreview, context: VoteImportCont
     assert file is not None
     if may_store_original_file(preview, context):
         return file.name, file.content
-    boxes, text = preview.boxes_to_record, io.StringIO()
+    boxes = preview.boxes_to_record
+    text = io.StringIO()
     writer = csv.writer(text, delimiter=";")
     names = [escape_csv_cell(box.poll.name) for box in boxes]
     writer.writerow([_("Number"), _("Name"), _("Votes"), _("Votes cast by"), *names])
@@ -232,7 +233,8 @@ def _save_import_record(
 
 def _save_ballot_box(unit: WriteUnit, file: OnlineVote, box: BallotBox, context: VoteImportContext) -> None:
     """Save a poll's imported votes. Voters are sorted by id, as file order would reveal their choices."""
-    poll, channel = box.poll, file.counted_as
+    poll = box.poll
+    channel = file.counted_as
     voters = [[party_id, context.electors[party_id].votes, by] for party_id, by in sorted(box.voters.items())]
     owner = {"resolution_id" if poll.seats is None else "election_id": poll.id}
     counts = {college: dict(college_counts) for college, college_counts in box.counts.items() if college_counts}
@@ -254,7 +256,8 @@ def _save_ballot_box(unit: WriteUnit, file: OnlineVote, box: BallotBox, context:
         for row in existing:
             if row.counted_as not in ADVANCE_CHANNELS:
                 unit.delete(row)
-        existing, channel = [], VoteChannel.ALL
+        existing = []
+        channel = VoteChannel.ALL
     for college, college_counts in counts.items():
         before = next(
             (record for record in existing if (record.college, record.counted_as) == (college, channel)), None

@@ -30,7 +30,8 @@ def undo_receipts(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     if not (receipts := unit.session.scalars(query).all()):
         raise NothingToUndoError(N_("This tax receipt was already cancelled."))
     for receipt in receipts:
-        receipt.cancelled_on, receipt.cancel_reason = load_today(unit), pgettext("tax receipt", "Issued by mistake")
+        receipt.cancelled_on = load_today(unit)
+        receipt.cancel_reason = pgettext("tax receipt", "Issued by mistake")
 
 
 def check_receipted_gifts_unchanged(unit: WriteUnit) -> None:
@@ -92,7 +93,8 @@ def _iter_untrue_receipts(unit: WriteUnit) -> Iterator[tuple[str, bool]]:
 
 def _find_concerned_receipt_ids(unit: WriteUnit) -> set[int]:
     """Find the receipts that an action restores, or whose payments it changes."""
-    receipt_ids, transaction_ids = set(), set()
+    receipt_ids = set()
+    transaction_ids = set()
     for change in unit.row_changes:
         if change.table not in (Split.__tablename__, Transaction.__tablename__, TaxReceipt.__tablename__):
             continue

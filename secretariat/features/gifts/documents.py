@@ -52,8 +52,10 @@ class TaxReceiptLetters(LetterCorrespondence):
 
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
         """Build the letter, dated and signed as issued. An e-mail has only the thanks, since the PDF is the receipt."""
-        receipt, letter = self.receipts[addressee.party_id], super().build_letter(addressee, by_email=by_email)
-        issuer, parts = receipt.issuer, letter.parts
+        receipt = self.receipts[addressee.party_id]
+        letter = super().build_letter(addressee, by_email=by_email)
+        issuer = receipt.issuer
+        parts = letter.parts
         if receipt.cancelled_on is not None:
             notice = _("Cancelled on {date}. This receipt gives no right to a tax reduction.")
             text = f"<b>{notice.format(date=format_date(receipt.cancelled_on))}</b>"
@@ -100,7 +102,8 @@ def _format_nature(receipt: TaxReceiptRow) -> str:
 
 
 def _build_mentions(receipt: TaxReceiptRow) -> tuple[LetterPart, ...]:
-    issuer, donor = receipt.issuer, receipt.donor
+    issuer = receipt.issuer
+    donor = receipt.donor
     methods = dict.fromkeys(format_means(gift.method, gift.means_name) for gift in receipt.gifts if not gift.is_waived)
     identity = (donor.name, donor.legal_form, donor.siren and f"SIREN {donor.siren}", donor.address)
     lines = (

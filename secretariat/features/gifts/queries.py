@@ -54,7 +54,8 @@ GiftsByKey = Mapping[tuple[int, date], Gift]
 
 def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey:
     """Load what remains of each gift, oldest first; ``conditions`` must keep a payment with what follows it."""
-    original, total = alias(Transaction, "original"), func.sum(Split.amount, type_=Cents)
+    original = alias(Transaction, "original")
+    total = func.sum(Split.amount, type_=Cents)
     keys = (
         original.id,
         Transaction.booked_on,
@@ -80,7 +81,8 @@ def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey
         return {}
     adults = PayingAdults(session)
     for id_, day, method, party_id, name, payer, kind, means_name, amount in rows:
-        parts, rest = by_payment[id_], amount
+        parts = by_payment[id_]
+        rest = amount
         while rest < 0 and parts:  # what goes back comes off the latest part
             last = parts.pop()
             rest += last.amount
@@ -154,7 +156,8 @@ def _load_certified_amounts(session: Session, *conditions: ColumnElement[bool]) 
 
 def load_pending_gifts(session: Session, gifts: GiftsByKey) -> GiftsByKey:
     """Load the parts of named donors' gifts that no receipt in force certifies."""
-    certified, pseudonyms = _load_certified_amounts(session), _load_pseudonyms(session)
+    certified = _load_certified_amounts(session)
+    pseudonyms = _load_pseudonyms(session)
     rests = (gift._replace(amount=gift.amount - certified.get(key, ZERO)) for key, gift in gifts.items())
     return {gift.key: gift for gift in rests if gift.amount > 0 and gift.donor_key and gift.name not in pseudonyms}
 
@@ -239,7 +242,8 @@ def load_declaration(session: Session, period: MembershipPeriod) -> GiftDeclarat
 
 def load_gift_book(session: Session, today: date, year: int | None = None) -> GiftBook:
     """Load the gifts of the association's year that starts in ``year``, by default the current one."""
-    association, gifts = load_association_detail(session), load_gifts(session)
+    association = load_association_detail(session)
+    gifts = load_gifts(session)
 
     def find_period(day: date) -> MembershipPeriod:
         return compute_membership_period(association.year_kind, association.year_start_month, day)
@@ -252,7 +256,8 @@ def load_gift_book(session: Session, today: date, year: int | None = None) -> Gi
     adults = PayingAdults(session)
     transactions = [_put_under_donor(row, adults) for row in entered]
     record_ids = {row.party_id: own.party_id for row, own in zip(transactions, entered, strict=True)}
-    receipts, pending = load_receipt_rows(session, gifts=gifts), load_pending_gifts(session, gifts)
+    receipts = load_receipt_rows(session, gifts=gifts)
+    pending = load_pending_gifts(session, gifts)
     details = load_donor_details(session, gifts, transactions, receipts)
     donors = _build_donor_rows(details, transactions, pending.values(), period, record_ids)
     in_force = {line.key: row for row in receipts if row.cancelled_on is None for line in row.gifts}
@@ -323,7 +328,8 @@ def _build_gift_row(
     pending: GiftsByKey,
     receipts: Mapping[tuple[int, date], TaxReceiptRow],
 ) -> GiftRow:
-    key, donor = (row.payment_id or row.id, row.booked_on), donors.get(build_donor_key(row.party_id, row.name))
+    key = (row.payment_id or row.id, row.booked_on)
+    donor = donors.get(build_donor_key(row.party_id, row.name))
     gift, receipt = (pending.get(key), receipts.get(key)) if row.share > 0 else (None, None)
     need = _find_need(donor.details, [gift]) if donor and gift else ReceiptNeed.NOTHING
     return GiftRow(

@@ -149,7 +149,8 @@ class GiftsService(LetterServiceBase):
             receipt = unit.get(TaxReceipt, command.id)
             if receipt.cancelled_on is not None:
                 raise TaxReceiptError(N_("This tax receipt was already cancelled."))
-            receipt.cancelled_on, receipt.cancel_reason = self._today(unit), command.reason
+            receipt.cancelled_on = self._today(unit)
+            receipt.cancel_reason = command.reason
             unit.label(N_("Tax receipt {number} cancelled"), number=receipt.number)
 
     def mark_declared(self, year: int) -> None:
@@ -163,7 +164,8 @@ class GiftsService(LetterServiceBase):
     def prepare_receipts(self, receipt_ids: Collection[int]) -> TaxReceiptLetters:
         """Prepare the letters of receipts, keeping the latest of each member. Raises ``NotFoundError``."""
         with self._store.read() as unit:
-            session, today = unit.session, self._today(unit)
+            session = unit.session
+            today = self._today(unit)
             if not (rows := queries.load_receipt_rows(session, TaxReceipt.id.in_(receipt_ids))):
                 raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
             party_ids = {row.party_id for row in rows if row.party_id}
@@ -178,7 +180,8 @@ class GiftsService(LetterServiceBase):
             signatories = load_signatories(session)
 
             def to_addressee(reader: MemberAddressee) -> Addressee:
-                row, key = receipts[reader.party_id], reader.party_id if reader.party_id > 0 else reader.email
+                row = receipts[reader.party_id]
+                key = reader.party_id if reader.party_id > 0 else reader.email
                 reason = find_already_sent_reason({key: sent[row.number]} if row.number in sent else {}, reader)
                 addressee = build_addressee(reader, format_money(row.amount, currency), reason)
                 if row.cancelled_on:
@@ -218,7 +221,8 @@ def _find_or_add_signatory(unit: WriteUnit, command: SaveEntitlement) -> Associa
 def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
     """Load what receipts say about the association, and keep other workstations from issuing until the commit."""
     unit.session.execute(select(TaxEntitlement.id).with_for_update())
-    association, entitlement = load_association_detail(unit.session), queries.load_entitlement(unit.session)
+    association = load_association_detail(unit.session)
+    entitlement = queries.load_entitlement(unit.session)
     if entitlement is None:
         raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
     if not entitlement.is_confirmed or entitlement.quality is None:
@@ -248,7 +252,8 @@ def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
 
 
 def _add_receipt(unit: WriteUnit, issuer: ReceiptIssuer, donor: DonorDetails, gifts: Sequence[Gift]) -> TaxReceipt:
-    today, party_id = load_today(unit), gifts[0].party_id
+    today = load_today(unit)
+    party_id = gifts[0].party_id
     series = f"RF-{today.year}"
     receipt = unit.add(
         TaxReceipt(

@@ -151,7 +151,8 @@ def show_grant(context: CommandContext, arguments: Any) -> None:
     from secretariat.features.grants.text import format_document_readiness
 
     grant_dossier = _get_service(context.app).dossier(arguments.id)
-    detail, row = grant_dossier.detail, grant_dossier.detail.row
+    detail = grant_dossier.detail
+    row = grant_dossier.detail.row
     if arguments.json:
         echo_json(
             _serialize_grant(row)
@@ -238,11 +239,9 @@ def record_grant_step(context: CommandContext, arguments: Any) -> None:
         SetGrantStepDates,
     )
 
-    service, kind, amount = (
-        _get_service(context.app),
-        GrantStepKind(arguments.kind),
-        _parse_optional_amount(context, arguments.amount),
-    )
+    service = _get_service(context.app)
+    kind = GrantStepKind(arguments.kind)
+    amount = _parse_optional_amount(context, arguments.amount)
     row = service.detail(arguments.id).row
     existing = row.step(kind)
 
@@ -296,7 +295,8 @@ def import_grant_expenses(context: CommandContext, arguments: Any) -> None:
     """Import the expenses of a spreadsheet into a grant."""
     from secretariat.importing.proposal import UnclearColumnsError
 
-    account_id, pointed = _find_account_id(context, arguments.account), parse_map_option(arguments.mapping)
+    account_id = _find_account_id(context, arguments.account)
+    pointed = parse_map_option(arguments.mapping)
     try:
         _get_service(context.app).import_expenses(arguments.id, arguments.source, None, account_id, pointed)
     except UnclearColumnsError as error:

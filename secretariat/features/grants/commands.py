@@ -22,8 +22,10 @@ from secretariat.features.grants.rules import (
     GrantStepKind,
 )
 
-_FIRST_YEAR, _LAST_YEAR = 1990, 2150
-_MAX_NAME_LENGTH, _MAX_ANSWER_LENGTH = 200, 20_000
+_FIRST_YEAR = 1990
+_LAST_YEAR = 2150
+_MAX_NAME_LENGTH = 200
+_MAX_ANSWER_LENGTH = 20_000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -24,7 +24,8 @@ _URGENT_DAYS = 7
 def iter_grant_todos(deadlines: Iterable[GrantDeadline], today: date) -> Iterator[TodoItem]:
     """Yield a to-do item for each grant deadline. The funder's steps appear only once late."""
     for deadline in deadlines:
-        row, is_association_step = deadline.grant, deadline.kind in (*DOSSIER_STEPS, GrantStepKind.CONVENTION)
+        row = deadline.grant
+        is_association_step = deadline.kind in (*DOSSIER_STEPS, GrantStepKind.CONVENTION)
         if not is_association_step and deadline.days_left >= 0:
             continue
         is_red = is_association_step and deadline.days_left <= (

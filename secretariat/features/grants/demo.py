@@ -25,12 +25,10 @@ from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.rules import CategoryKey
 
-_MAIN, _FAIR, _FIRMS, _GREEN = (
-    "Animation de la filière",
-    "Salon du numérique",
-    "Accompagnement des entreprises",
-    "Numérique responsable",
-)
+_MAIN = "Animation de la filière"
+_FAIR = "Salon du numérique"
+_FIRMS = "Accompagnement des entreprises"
+_GREEN = "Numérique responsable"
 # (label, category, paid in a year, then (percent, budget) for each of the three actions); the rest is head office overhead.
 _EXPENSES = (
     ("Salaires, 3 postes", CategoryKey.SALARIES, 168_000, (60, 100_000), (25, 42_000), (15, 25_000)),
@@ -67,7 +65,8 @@ def create_demo_grants(app: Application, profile: DemoProfile, today: date, *, i
         if is_metropole
         else ("Province Sud", "Ville de Nouméa", "Gouvernement de la Nouvelle-Calédonie")
     )
-    builder, last_year = _DemoGrantBuilder(app, today, 1 if is_metropole else 60), today.year - 1
+    builder = _DemoGrantBuilder(app, today, 1 if is_metropole else 60)
+    last_year = today.year - 1
     funders = (region, "État", town)
     main, fair, firms = builder.create_year(funders, last_year, 100)
     builder.save_report_answers(main)
@@ -109,7 +108,8 @@ def create_demo_grants(app: Application, profile: DemoProfile, today: date, *, i
         SetGrantStepDates(subsidy_id=green, kind=GrantStepKind.REQUEST, due_on=today + timedelta(days=75))
     )
     if is_full_demo:
-        first, sent_on = last_year - 1, date(last_year, 6, 24)
+        first = last_year - 1
+        sent_on = date(last_year, 6, 24)
         main, fair, firms = builder.create_year(funders, first, 98)
         builder.record_steps(main, first, 110_000, 66_000, sent_on, cap_percent=75, reference=f"{first}-131")
         builder.record_steps(fair, first, 40_000, 40_000, sent_on, reference=f"FNADT-{first}-04")
@@ -120,12 +120,10 @@ class _DemoGrantBuilder:
     """Create demo grants from amounts in euros; one euro is ``units`` of the association's currency."""
 
     def __init__(self, app: Application, today: date, units: int) -> None:
-        self._app, self._service, self._today, self._units = (
-            app,
-            app.service(GrantsService),
-            today,
-            Decimal(units),
-        )
+        self._app = app
+        self._service = app.service(GrantsService)
+        self._today = today
+        self._units = Decimal(units)
         self._category_ids = {category.key: category.id for category in app.ledger.categories()}
 
     def create_application(self, funder: str, action: str, asked: int, year: int) -> int:

@@ -50,8 +50,12 @@ class DossierPdfWriter:
         officers: Sequence[OfficerRow],
         member_count: int,
     ) -> None:
-        self._dossier, self._detail, self._row = dossier, dossier.detail, dossier.detail.row
-        self._association, self._officers, self._member_count = association, officers, member_count
+        self._dossier = dossier
+        self._detail = dossier.detail
+        self._row = dossier.detail.row
+        self._association = association
+        self._officers = officers
+        self._member_count = member_count
         self._letterhead = build_letterhead(association, logo)
 
     def render_document(self, document: GrantDocumentKind, title: str) -> bytes:
@@ -105,7 +109,8 @@ class DossierPdfWriter:
         )
 
     def _build_answer_rows(self, *keys: str) -> list[tuple[str, str]]:
-        questions, rows = {question.key: question for question in QUESTIONS[self._dossier.step]}, []
+        questions = {question.key: question for question in QUESTIONS[self._dossier.step]}
+        rows = []
         for key in keys:
             text = self._detail.answers.get(key, "")
             full_time_count = shares_and_funding_limits.parse_full_time_equivalent(text) if key == "full_time" else None
@@ -152,7 +157,8 @@ class DossierPdfWriter:
 
         Contributions in kind are labelled by meaning, not by account number (NET-12, NET-23).
         """
-        row, volunteering = self._row, self._row.volunteering or ZERO
+        row = self._row
+        volunteering = self._row.volunteering or ZERO
         is_request = self._dossier.step is GrantStepKind.REQUEST  # a report lists only funders who granted
         payers = (
             (row, row.funding),
@@ -176,7 +182,9 @@ class DossierPdfWriter:
         )
 
     def _build_application_parts(self) -> list[SummarySection]:
-        row, detail, association = self._row, self._detail, self._association
+        row = self._row
+        detail = self._detail
+        association = self._association
         contact_details = " · ".join(
             filter(
                 None,
@@ -234,7 +242,8 @@ class DossierPdfWriter:
         ]
 
     def _build_financial_report_parts(self) -> list[SummarySection]:
-        row, detail = self._row, self._detail
+        row = self._row
+        detail = self._detail
 
         def format_cells(name: str, planned: Decimal, actual: Decimal) -> tuple[str, ...]:
             return (
@@ -333,7 +342,8 @@ class DossierPdfWriter:
         ]
 
     def _build_power_to_sign_parts(self) -> list[SummarySection]:
-        giver, row = self._dossier.representative or _BLANK, self._row
+        giver = self._dossier.representative or _BLANK
+        row = self._row
         signer = self._detail.answers.get("signer", "")
         text = _(
             "{giver}, legal representative of {association}, authorises {signer} to sign the grant application "
@@ -380,10 +390,12 @@ def assign_dossier_file_names(dossier: GrantDossier, files: Sequence[DossierFile
 
     The number of a missing document is skipped.
     """
-    stems, named = _build_file_stems(dossier), {}
+    stems = _build_file_stems(dossier)
+    named = {}
     for number, document in enumerate(dossier.required_documents, 1):
         for file in (candidate for candidate in files if candidate.kind is document.kind):
-            original, stem = PurePosixPath(file.name.replace("/", "-")), f"{number:02}-{stems[file.kind]}"
+            original = PurePosixPath(file.name.replace("/", "-"))
+            stem = f"{number:02}-{stems[file.kind]}"
             stem += f"-{_slugify(original.stem)}".rstrip("-") if file.kind in MULTI_FILE_KINDS else ""
             suffix = ".pdf" if file.preview_pdf else f".{_slugify(original.suffix)}".rstrip(".")
             names = (f"{stem}{f'-{rank}' * (rank > 1)}{suffix}" for rank in range(1, len(files) + 1))
@@ -406,7 +418,8 @@ def build_dossier_zip(dossier: GrantDossier, files: Sequence[DossierFile]) -> tu
 
     The items are also written to « 00-a-fournir.txt ». Attached files are included unchanged.
     """
-    buffer, pending = BytesIO(), list_items_to_supply(dossier)
+    buffer = BytesIO()
+    pending = list_items_to_supply(dossier)
     with ZipFile(buffer, "w", ZIP_DEFLATED) as archive:
         if pending:
             text = "\r\n".join((" · ".join((_("Still to provide"), dossier.detail.row.title)), "", *pending, ""))
@@ -423,7 +436,8 @@ def build_dossier_pdf(
 
     The items, which include the files that are not PDFs, are rendered by ``render_checklist`` as the first page.
     """
-    buffer, named = BytesIO(), assign_dossier_file_names(dossier, files).values()
+    buffer = BytesIO()
+    named = assign_dossier_file_names(dossier, files).values()
     pending = list_items_to_supply(dossier)
     pending += (
         _("“{name}” is not a readable PDF. Send it separately.", name=file.name)

@@ -54,7 +54,8 @@ _HINTS = (
 _DATE_OR_YEAR = re.compile(
     r"(?P<day>\d\d?[/.]\d\d?[/.]\d{2,4})|\b(?P<first>20\d\d)(?: ?[-/–] ?(?:20)?(?P<last>\d\d))?\b"
 )
-_MAX_LINES, _MAX_LABEL_LENGTH = 1000, 200
+_MAX_LINES = 1000
+_MAX_LABEL_LENGTH = 200
 _NON_EXPENSE_CLASSES = frozenset("12345789")  # first digit of the account number
 
 
@@ -82,7 +83,8 @@ def _choose_paid_column(columns: list[ImportColumn]) -> None:
         if column.key in ("paid", "planned", "amount") and keys.count(column.key) > 1:
             column.is_doubtful = True
         if column.key == "amount" and "paid" not in keys:
-            column.key, column.is_doubtful = "paid", column.is_doubtful or "unpaid" in keys
+            column.key = "paid"
+            column.is_doubtful = column.is_doubtful or "unpaid" in keys
 
 
 def parse_expense_table(
@@ -110,7 +112,8 @@ def parse_expense_table(
     previous_account = ""  # from the last line that is not a total
     for cells in rows:
         line = {key: collapse_spaces("" if cell is None else str(cell)) for key, cell in zip(keys, cells, strict=False)}
-        label, account = line.get("label", "")[:_MAX_LABEL_LENGTH], line.get("account", "")
+        label = line.get("label", "")[:_MAX_LABEL_LENGTH]
+        account = line.get("account", "")
         has_account = len(account.rstrip("0")) > len("60")  # more specific than a two-digit class
         if not name_key(label):
             if (account or previous_account)[:1] in _NON_EXPENSE_CLASSES:

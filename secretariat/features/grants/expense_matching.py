@@ -60,7 +60,9 @@ class ExpenseMatcher:
     def __init__(
         self, unit: WriteUnit, row: GrantRow, lines: Sequence[ImportedExpense], account_id: int | None
     ) -> None:
-        self._unit, self._row, self._account_id = unit, row, account_id
+        self._unit = unit
+        self._row = row
+        self._account_id = account_id
         self._free = [cost for costs in load_costs(unit.session, row) for cost in costs]
         self._categories = {line: get_or_create_category(unit, line) for line in lines}
         self._matches: dict[ImportedExpense, list[GrantExpenseRow]] = {}
@@ -92,7 +94,9 @@ class ExpenseMatcher:
 
         Raises ``UserError`` if the line may include expenses that the book already has.
         """
-        matches, earlier, currency = self._matches[line], self._earlier[line], self._row.currency
+        matches = self._matches[line]
+        earlier = self._earlier[line]
+        currency = self._row.currency
         split = SplitDraft(-(line.paid or ZERO), category_id=self.get_category_id(line))
         if matches and earlier and line.paid and line.paid != matches[0].paid:
             self._check_not_in_book(line)
@@ -106,10 +110,8 @@ class ExpenseMatcher:
         if matches or not line.paid:
             return [cost.id for cost in matches]
         self._check_not_in_book(line)
-        period, open_on = (
-            load_year_starting_in(self._unit.session, line.year),
-            load_first_unlocked_date(self._unit.session),
-        )
+        period = load_year_starting_in(self._unit.session, line.year)
+        open_on = load_first_unlocked_date(self._unit.session)
         on = line.on or max(period.starts_on, min(period.ends_on, self._row.today))
         if on < open_on and not self._is_lock_told:
             self._is_lock_told = True
@@ -133,7 +135,8 @@ class ExpenseMatcher:
         return memo or session.scalar(select(Transaction).filter_by(operation=_build_key(line)))
 
     def _take(self, line: ImportedExpense, costs: list[GrantExpenseRow]) -> None:
-        self._matches[line], self._free = costs, [cost for cost in self._free if cost not in costs]
+        self._matches[line] = costs
+        self._free = [cost for cost in self._free if cost not in costs]
 
     def _list_candidates(self, line: ImportedExpense) -> list[GrantExpenseRow]:
         """List the free expenses near a line's date, else those of its year."""
@@ -168,7 +171,8 @@ class ExpenseMatcher:
         return namesakes if line.paid in (None, sum(cost.paid for cost in namesakes)) else []
 
     def _find_by_amount(self, line: ImportedExpense) -> list[GrantExpenseRow]:
-        equal, category_id = self._list_of_amount(line), self._categories[line]
+        equal = self._list_of_amount(line)
+        category_id = self._categories[line]
         choices = (
             [cost for cost in equal if line.on and cost.on == line.on],
             [cost for cost in equal if category_id in cost.parts],

@@ -88,10 +88,13 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
     ``row`` gives the grant's current funder, years and decision. A receivable of a locked period is corrected by an
     adjustment of today; a new one that would fall in such a period is called on the first open day.
     """
-    is_in_kind, session = row.aid is AidType.IN_KIND, unit.session
+    is_in_kind = row.aid is AidType.IN_KIND
+    session = unit.session
     unit.get(Grant, row.id).granted_in_kind = granted if is_in_kind else None
-    total, open_on = ZERO if is_in_kind else granted or ZERO, load_first_unlocked_date(session)
-    decided_on, count = row.step(GrantStepKind.DECISION).done_on or row.today, row.year_to - row.year_from + 1
+    total = ZERO if is_in_kind else granted or ZERO
+    open_on = load_first_unlocked_date(session)
+    decided_on = row.step(GrantStepKind.DECISION).done_on or row.today
+    count = row.year_to - row.year_from + 1
     if total != row.granted:
         give_up(unit, row, ZERO, row.today)
     receivables = _load_receivables(unit, row)
@@ -120,9 +123,11 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
             continue
         period = queries.load_financial_year(session, min(year, row.year_to))
         receivable.amount += difference
-        receivable.counterparty, receivable.description = row.funder, f"{row.action} {period.label}"
+        receivable.counterparty = row.funder
+        receivable.description = f"{row.action} {period.label}"
         receivable.called_on = max(decided_on, open_on)
-        receivable.starts_on, receivable.ends_on = period.starts_on, period.ends_on
+        receivable.starts_on = period.starts_on
+        receivable.ends_on = period.ends_on
         receivable.due_on = max(receivable.called_on, row.report_due_on)
     if is_corrected:
         message = N_("The decision is in a locked period, so the change of amount is dated {date}.")
@@ -131,7 +136,8 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
 
 def _cover_payments(amounts: list[Decimal], paid: list[Decimal]) -> list[Decimal]:
     """Raise each year's amount to what was paid on it, and take as much off the last years."""
-    amounts, total = [max(pair) for pair in zip(amounts, paid, strict=True)], sum(amounts, ZERO)
+    total = sum(amounts, ZERO)
+    amounts = [max(pair) for pair in zip(amounts, paid, strict=True)]
     for index in reversed(range(len(amounts))):
         amounts[index] = max(paid[index], amounts[index] - (sum(amounts, ZERO) - total))
     return amounts
@@ -139,7 +145,8 @@ def _cover_payments(amounts: list[Decimal], paid: list[Decimal]) -> list[Decimal
 
 def give_up(unit: WriteUnit, row: GrantRow, amount: Decimal, on: date) -> None:
     """Make ``amount`` the part of a grant that is no longer awaited, from a date or from the first open day."""
-    session, receivables = unit.session, _load_receivables(unit, row)
+    session = unit.session
+    receivables = _load_receivables(unit, row)
     open_on = load_first_unlocked_date(session)
     if amount == book.load_awards(session).get(row.id, (ZERO, ZERO))[1]:
         return
@@ -189,7 +196,8 @@ def record_payment(
 
     Raises ``UserError`` for a change to a transaction that holds something else too, or was seen on a statement.
     """
-    session, receivables = unit.session, _load_receivables(unit, row)
+    session = unit.session
+    receivables = _load_receivables(unit, row)
     existing = None if transaction_id is None else unit.get(Transaction, transaction_id)
     splits = session.scalars(select(Split).filter_by(transaction_id=transaction_id or 0)).all()
     own = [split for split in splits if split.receivable_id in {receivable.id for receivable in receivables}]
@@ -199,7 +207,8 @@ def record_payment(
         for split in splits
         if split not in replaced
     ]
-    is_shared, left = bool(drafts), amount
+    is_shared = bool(drafts)
+    left = amount
     for receivable in receivables:
         owed, paid = load_amount_and_paid(session, receivable.id)
         part = min(left, owed - paid + sum(split.amount for split in own if split.receivable_id == receivable.id))
@@ -222,7 +231,10 @@ def record_payment(
     account_id = existing.account_id and (account_id or existing.account_id)
     if (amount, on, account_id) != (sum(split.amount for split in replaced), existing.booked_on, existing.account_id):
         check_changeable(unit, existing, is_shared=is_shared)
-        existing.amount, existing.paid_on, existing.booked_on, existing.account_id = amount, on, on, account_id
+        existing.amount = amount
+        existing.paid_on = on
+        existing.booked_on = on
+        existing.account_id = account_id
     replace_splits(unit, existing, drafts)
     return existing.id
 

@@ -109,10 +109,8 @@ def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
 def list_funders(context: ReportContext, span: AccountingPeriod) -> str:
     """List the funders who paid in a period, the largest first, with the amounts received and what they were for."""
     received = _load_received(context.session, span)
-    by_funder, currency = (
-        group_by_key(received, lambda receipt: receipt.name),
-        load_association(context.session).currency,
-    )
+    by_funder = group_by_key(received, lambda receipt: receipt.name)
+    currency = load_association(context.session).currency
     totals = {funder: sum((receipt.amount for receipt in paid), Decimal(0)) for funder, paid in by_funder.items()}
     return format_bullets(
         format_entry(

@@ -190,7 +190,8 @@ class ExpenseActions(GrantServiceBase):
     def remove_expense(self, subsidy_id: int, expense_id: int) -> None:
         """Take an expense off a grant's action; its transaction stays in the book."""
         with self._store.write("") as unit, self._protect_reported_shares(unit, subsidy_id):
-            row, session = self._load_editable_row(unit, subsidy_id), unit.session
+            row = self._load_editable_row(unit, subsidy_id)
+            session = unit.session
             unit.label(N_("“{title}”: expense removed"), title=row.title)
             for file in session.scalars(select(GrantFile).filter_by(expense_id=expense_id, subsidy_id=row.id)).all():
                 file.expense_id = None
@@ -233,7 +234,8 @@ class ExpenseActions(GrantServiceBase):
             row = self._load_editable_row(unit, subsidy_id)
             cells = [table_row.cells for table_row in table.rows]
             lines = parse_expense_table(table.headers, cells, row, table.title, pointed)
-            matcher, fully_allocated = ExpenseMatcher(unit, row, lines, account_id), []
+            matcher = ExpenseMatcher(unit, row, lines, account_id)
+            fully_allocated = []
             budgets: dict[tuple[int, int], Decimal] = {}
             for line in lines:
                 percents = {cost.id: _get_free_percent(cost) for cost in matcher.get_matches(line)}
@@ -279,7 +281,8 @@ def _resolve_shares(unit: WriteUnit, row: GrantRow, shares: Sequence[tuple[str, 
 def _set_shares(unit: WriteUnit, expense_id: int, year: int, percents: Mapping[int, int], *, replaces: bool) -> None:
     """Save shares by action id. All shares of an expense are for one year, so ``year`` serves only the first."""
     shares = unit.session.scalars(select(ExpenseShare).filter_by(expense_id=expense_id)).all()
-    existing, year = {share.action_id: share for share in shares}, shares[0].year if shares else year
+    existing = {share.action_id: share for share in shares}
+    year = shares[0].year if shares else year
     for action_id, percent in percents.items():
         share = existing.pop(action_id, None) or ExpenseShare(expense_id=expense_id, action_id=action_id, year=year)
         share.percent = percent
@@ -485,7 +488,8 @@ class GrantDossierActions(GrantServiceBase):
 
         sources: list[tuple[GrantDocumentKind, str, bytes, bool]] = []
         with self._store.read() as unit:
-            session, writer = unit.session, self._build_writer(unit.session, dossier)
+            session = unit.session
+            writer = self._build_writer(unit.session, dossier)
             for document in (candidate for candidate in dossier.documents if candidate.is_available):
                 if document.files:
                     sources += (
@@ -663,8 +667,10 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                 _check_granted(row)
             check_amounts(unit, command, "volunteering")
             grant = self._save_step_dates(unit, row, GrantStepKind.CONVENTION, command)
-            grant.reference, grant.volunteering = command.reference, command.volunteering
-            grant.cap_percent, grant.gap_percent = command.cap_percent, command.gap_percent
+            grant.reference = command.reference
+            grant.volunteering = command.volunteering
+            grant.cap_percent = command.cap_percent
+            grant.gap_percent = command.gap_percent
 
     def _save_step_dates(
         self,
@@ -678,7 +684,8 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         _check_step_date(row, command.done_on, None if kind is GrantStepKind.REQUEST else previous_step)
         step_id = row.step(kind).id
         step = unit.get(GrantStep, step_id) if step_id else GrantStep(subsidy_id=row.id, kind=kind)
-        step.due_on, step.done_on = command.due_on, command.done_on
+        step.due_on = command.due_on
+        step.done_on = command.done_on
         unit.add(step)
         unit.touch(grant)
         unit.label(N_("“{title}”: step “{step}” recorded"), title=row.title, step=_(kind.label))
@@ -693,7 +700,9 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         with self._store.write("") as unit:
             # Touching locks the grant against concurrent payments.
             unit.touch(unit.load(Grant, command.subsidy_id, command.grant_version))
-            row, amount, on = self._load_row(unit, command.subsidy_id), command.amount or ZERO, command.done_on
+            row = self._load_row(unit, command.subsidy_id)
+            amount = command.amount or ZERO
+            on = command.done_on
             _check_granted(row)
             check_amounts(unit, command, "amount")
             existing = _find_instalment(row, command.id, command.transaction_id)

@@ -83,7 +83,8 @@ def format_deadline_task(deadline: GrantDeadline) -> str:
 
 def format_grant_status(row: GrantRow) -> tuple[str, str]:
     """Return (short status label, tone) for a grant."""
-    kind, today = row.current, row.today
+    kind = row.current
+    today = row.today
     if kind is None:
         return (_("refused by the funder"), "neutral") if row.refusal else (_("settled in full"), "ok")
     due = next((deadline for deadline in row.deadlines if deadline.kind is kind), None)
@@ -108,7 +109,8 @@ def format_grant_subtitle(row: GrantRow) -> str:
 
     Example: « Région Arvenne · 120 000 € · convention 2026-118 du 12 mars 2026 ».
     """
-    amount, signed_on = format_grant_amount(row.amount, row.currency), row.step(GrantStepKind.CONVENTION).done_on
+    amount = format_grant_amount(row.amount, row.currency)
+    signed_on = row.step(GrantStepKind.CONVENTION).done_on
     parts = [row.funder, amount if row.granted else _("{amount} requested", amount=amount)]
     if row.granted and row.granted != row.asked:
         parts[1] = _("{amount} of {asked} requested", amount=amount, asked=format_grant_amount(row.asked, row.currency))
@@ -142,7 +144,8 @@ def format_funder_share(detail: GrantDetail) -> str:
 def format_budget_variance(planned: Decimal, actual: Decimal, currency: Currency) -> str:
     """Format the difference between actual and planned cost: « −1 800 € · −20 % »."""
     gap = actual - planned
-    plus, part = "+" * (gap > 0), shares_and_funding_limits.ratio(gap, planned)
+    plus = "+" * (gap > 0)
+    part = shares_and_funding_limits.ratio(gap, planned)
     return (
         plus
         + format_grant_amount(gap, currency)
@@ -152,7 +155,8 @@ def format_budget_variance(planned: Decimal, actual: Decimal, currency: Currency
 
 def format_report_deadline(detail: GrantDetail) -> str:
     """Explain the financial report's due date and the time left after the vote on the accounts."""
-    row, vote = detail.row, detail.vote
+    row = detail.row
+    vote = detail.vote
     is_custom_date = row.report_due_on != compute_report_due_date(row.closed_on)
     reason = (
         _("This date is set by the agreement.")
@@ -161,7 +165,8 @@ def format_report_deadline(detail: GrantDetail) -> str:
     )
     if vote is None:
         return reason + " " + _("No assembly has these accounts on its agenda yet.")
-    day, days_left = format_grant_date(vote.held_on, row.today), (row.report_due_on - vote.held_on).days
+    day = format_grant_date(vote.held_on, row.today)
+    days_left = (row.report_due_on - vote.held_on).days
     if vote.is_approved or days_left < 0:
         vote_text = (
             _("The accounts were voted on {day}.") if vote.is_approved else _("The accounts will be voted on {day}.")
@@ -198,7 +203,8 @@ def format_deadline_calculation(row: GrantRow) -> tuple[str, ...]:
 
 def iter_funding_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
     """Yield warnings about a grant's figures: double funding, exceeded ceiling."""
-    row, format_sum = detail.row, partial(format_grant_amount, currency=detail.row.currency)
+    row = detail.row
+    format_sum = partial(format_grant_amount, currency=detail.row.currency)
     if detail.claimed_twice:
         lines = [
             _(
@@ -222,7 +228,8 @@ def iter_funding_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
     account = replace(detail, printed_for=detail.printed_for or GrantStepKind.REPORT)
     if detail.left_to_justify:
         text = _("{amount} of expenses still to be justified", amount=format_sum(detail.left_to_justify))
-        spent, funding = format_sum(detail.actual_cost), format_sum(row.funding)
+        spent = format_sum(detail.actual_cost)
+        funding = format_sum(row.funding)
         yield GrantWarning(
             "info", text, _("{spent} spent so far, for a subsidy of {amount}.", spent=spent, amount=funding)
         )
@@ -254,7 +261,9 @@ def _build_ceiling_warning(
 
 def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
     """Yield all warnings about a grant's figures and dates, the most serious first."""
-    row, vote, format_sum = detail.row, detail.vote, partial(format_grant_amount, currency=detail.row.currency)
+    row = detail.row
+    vote = detail.vote
+    format_sum = partial(format_grant_amount, currency=detail.row.currency)
     if row.refusal:
         yield GrantWarning("neutral", _("Refused by the funder: {reason}", reason=row.refusal))
         return
@@ -339,7 +348,8 @@ def format_year_total(year: GrantYearTotal, currency: Currency) -> tuple[str, ..
 
 def draft_grant_narrative(detail: GrantDetail, activity: YearActivitySummary) -> str:
     """Draft a narrative report from the year's activity and the action's cost, for the user to complete."""
-    row, sentences = detail.row, []
+    row = detail.row
+    sentences = []
     if activity.events:
         sentences.append(
             _(

@@ -114,7 +114,8 @@ def _find_invoice(app: Application, number: str) -> InvoiceRow:
 
 
 def _echo_invoices(app: Application, ids: Sequence[int], arguments: Any) -> None:
-    book, wanted_ids = _get_service(app).invoices(), set(ids)
+    book = _get_service(app).invoices()
+    wanted_ids = set(ids)
     rows = [row for row in book.rows if row.id in wanted_ids]
     if arguments.json:
         echo_json_rows(

@@ -61,7 +61,8 @@ class InvoiceLetters(LetterCorrespondence):
 
         The parties and amounts are appended if the template omits them.
         """
-        invoice, letter = self.invoices[addressee.party_id], super().build_letter(addressee, by_email=by_email)
+        invoice = self.invoices[addressee.party_id]
+        letter = super().build_letter(addressee, by_email=by_email)
         required_parts = (self._build_parties_block(invoice), self._build_amounts_table(invoice))
         city = self.stationery.association.city
         parts = letter.parts
@@ -79,10 +80,12 @@ class InvoiceLetters(LetterCorrespondence):
 
         The amount received reflects current payments, as on the printed page.
         """
-        invoice, debt = self.invoices[addressee.party_id], self.debts[addressee.party_id]
+        invoice = self.invoices[addressee.party_id]
+        debt = self.debts[addressee.party_id]
         if not (invoice.taxation.is_vat and invoice.traders) or invoice.cancelled_by:
             return b""
-        (seller, buyer), day = (FacturXParty(**values) for values in invoice.traders), invoice.cancelled_issue_on
+        seller, buyer = (FacturXParty(**values) for values in invoice.traders)
+        day = invoice.cancelled_issue_on
         bill = FacturXInvoice(
             number=invoice.number,
             issued_on=invoice.issued_on,
@@ -136,7 +139,8 @@ class InvoiceLetters(LetterCorrespondence):
         return PaymentInstructions(title=heading, lines=(*invoice.parties, *order, *term))
 
     def _build_amounts_table(self, invoice: InvoiceRow) -> LetterTable:
-        sign, is_taxed = -1 if invoice.cancels else 1, bool(invoice.taxation.rate)
+        sign = -1 if invoice.cancels else 1
+        is_taxed = bool(invoice.taxation.rate)
         rows = [(text, "1", self._format_money(sign * amount)) for text, amount in invoice.lines]
         if is_taxed:
             rows.append((_("Total before tax"), "", self._format_money(sign * invoice.net)))

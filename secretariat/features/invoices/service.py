@@ -199,7 +199,8 @@ class InvoicesService(LetterServiceBase):
     def listed_invoices(self) -> tuple[ListedInvoice, ...]:
         """Return the invoices and credit notes with the present state of their debts, latest first."""
         with self._store.read() as unit:
-            session, code = unit.session, load_currency(unit.session).code
+            session = unit.session
+            code = load_currency(unit.session).code
             rows = load_invoice_rows(session)
             debts = _load_debts_by_invoice(session, rows)
             members = set(
@@ -240,7 +241,8 @@ class InvoicesService(LetterServiceBase):
         fit the territory or a debt.
         """
         with self._store.write(N_("Invoices issued")) as unit:
-            session, today = unit.session, self._today(unit)
+            session = unit.session
+            today = self._today(unit)
             association = load_association_detail(session)
             _check_seller(association, command.taxation)
             concerned = select(Receivable.id).where(_match_with_other_places(command.due_ids))
@@ -307,7 +309,8 @@ class InvoicesService(LetterServiceBase):
                 ).values(),
                 key=lambda person: person.sort_key,
             )
-            currency, on = load_currency(session), self._today(unit)
+            currency = load_currency(session)
+            on = self._today(unit)
             sent = load_messages_by_document(session, [row.number for row in by_party.values()], on)
             previous: dict[int | str, MessageRow] = {row.party_id: row for row in sent.values()}
             debts = _load_debts_by_invoice(session, by_party.values())
@@ -372,7 +375,8 @@ def _end_debt(unit: WriteUnit, receivable: Receivable, reason: str, today: date)
     if isinstance(receivable, Due):
         for allocation in load_allocations(unit.session, Split.receivable_id == receivable.id):
             reallocate(unit, allocation, {}, today)
-    receivable.cancelled_on, receivable.reason = receivable.cancelled_on or today, reason
+    receivable.cancelled_on = receivable.cancelled_on or today
+    receivable.reason = reason
 
 
 def _has_address(association: AssociationDetail) -> bool:
@@ -511,7 +515,8 @@ def _build_traders(association: AssociationDetail, party: Party, address: Postal
 
     if not association.siret or association.currency != "EUR":
         return []
-    vat_number, home = f"FR{to_tva(association.siret)}", get_address_country(association.address)
+    vat_number = f"FR{to_tva(association.siret)}"
+    home = get_address_country(association.address)
     seller = copy_fields(FacturXParty, association, country=home, vat_number=vat_number, is_person=False)
     buyer = asdict(copy_fields(FacturXParty, party, is_person=party.kind is PartyKind.PERSON))
     buyer |= {key: value for key, value in asdict(address).items() if key in buyer and key != "name"}

@@ -104,7 +104,8 @@ class InvoicesPage(ListPage[ListedInvoice]):
         )
 
     def list_actions(self, row: ListedInvoice) -> list[MenuItem]:
-        context, invoice = self.context, row.invoice
+        context = self.context
+        invoice = row.invoice
         print_copy = partial(_print_invoice, self, context, invoice)
         actions: list[MenuItem] = [
             (_("Send"), partial(_send_invoices, context, (row.id,)), self.permission),
@@ -184,7 +185,9 @@ class InvoiceMenu:
     """Add the actions on invoices to the menus of a view of dues. New invoices are opened for sending."""
 
     def __init__(self, view: QWidget, context: UiContext, show_form: Callable[[FormPanel], object]) -> None:
-        self._view, self._context, self._show_form = view, context, show_form
+        self._view = view
+        self._context = context
+        self._show_form = show_form
         self._service = context.opened.service(InvoicesService)
         self._book: InvoiceBook | None = None
         LiveQuery(view, context, lambda app: app.service(InvoicesService).invoices(), partial(setattr, self, "_book"))
@@ -193,7 +196,8 @@ class InvoiceMenu:
         """Build the actions on some dues. For a single due, each invoice and credit note can be sent or printed."""
         if (book := self._book) is None:
             return []
-        context, due_ids = self._context, {due.id for due in dues}
+        context = self._context
+        due_ids = {due.id for due in dues}
         documents = [row for row in book.rows if due_ids.intersection(row.receivable_ids)]
         active = [row for row in documents if row.is_active]
         invoiced = {due_id for row in active for due_id in row.receivable_ids}
@@ -292,7 +296,8 @@ def _add_debtor_fields(form: FormWidget, details: DebtorDetails, territory: Terr
 
 def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, context: UiContext) -> FormPanel:
     """Build the form that issues invoices, preselecting the tax of the last one alike."""
-    form, debts = FormWidget(), _list_addressed(offered)
+    form = FormWidget()
+    debts = _list_addressed(offered)
     count = len(group_by_invoice(debts))
     non_member = debts[0].non_member if count == 1 else None
     if not book.has_seller_address:

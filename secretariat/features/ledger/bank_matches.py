@@ -97,7 +97,8 @@ def redate_transaction(unit: WriteUnit, transaction: Transaction, day: date) -> 
     Does nothing and returns None if either date is locked, or if the transaction would change places with another step
     of the same money: a cheque's receipt, its slip, a use of its credit, its refund or its bounce.
     """
-    session, before = unit.session, transaction.booked_on
+    session = unit.session
+    before = transaction.booked_on
     if before is None or day == before or min(day, before) < load_first_unlocked_date(session):
         return None
     payment = unit.get(Transaction, transaction.payment_id or transaction.id)
@@ -119,8 +120,10 @@ def revert_matches(unit: WriteUnit, matches: Sequence[BankMatch]) -> None:
     Raises ``PaymentReversedError`` or ``PartlyRefundedError``.
     """
     for match in sorted(matches, key=lambda match: -match.id):
-        line, transaction_id = unit.get(BankLine, match.line_id), match.transaction_id
-        is_recorded, typed_on = match.is_recorded, match.typed_on
+        line = unit.get(BankLine, match.line_id)
+        transaction_id = match.transaction_id
+        is_recorded = match.is_recorded
+        typed_on = match.typed_on
         unit.delete(match)
         if transaction_id is None:
             continue
@@ -148,7 +151,8 @@ def _return_cheque_to_hand(unit: WriteUnit, payment: Transaction) -> None:
 def _withdraw(unit: WriteUnit, transaction: Transaction) -> None:
     """Delete a transaction that a line recorded; a payment is numbered, so it is cancelled instead."""
     if not isinstance(transaction, Payment):
-        on, is_reversal = transaction.paid_on, isinstance(transaction, Reversal)
+        on = transaction.paid_on
+        is_reversal = isinstance(transaction, Reversal)
         payment_id = transaction.payment_id
         if isinstance(transaction, Refund) and (payment := unit.get(Transaction, payment_id or 0)).cancelled_on:
             message = N_("The rest of payment {number} was reversed after this refund. Undo that first.")
@@ -168,7 +172,9 @@ def _withdraw(unit: WriteUnit, transaction: Transaction) -> None:
 
 def _reinstate(unit: WriteUnit, payment: Payment, on: date) -> None:
     """Make a reversed payment good again; what has been paid otherwise since becomes its credit."""
-    payment.cancelled_on, payment.cancel_reason, payment.ending = None, "", None
+    payment.cancelled_on = None
+    payment.cancel_reason = ""
+    payment.ending = None
     for allocation in load_allocations(unit.session, is_of_payments([payment.id])):
         if allocation.receivable_id is not None and not allocation.is_credit:
             amount, paid = load_amount_and_paid(unit.session, allocation.receivable_id)
@@ -221,7 +227,8 @@ def iter_released_line_notices(unit: WriteUnit) -> Iterator[str]:
 
 def check_matches_add_up(unit: WriteUnit) -> None:
     """Raise ``BankMatchConflictError`` unless each matched line's transactions move its account by its amount."""
-    transaction_ids, match_ids = set[int](), set[int]()
+    transaction_ids = set[int]()
+    match_ids = set[int]()
     for change in unit.row_changes:
         if change.table == BankMatch.__tablename__:
             match_ids.update(range(change.first_id, change.last_id + 1))

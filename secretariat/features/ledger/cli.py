@@ -188,7 +188,8 @@ def add_category(context: CommandContext, arguments: Any) -> None:
 
 
 def record_income_or_expense(context: CommandContext, arguments: Any) -> None:
-    app, amount = context.app, _parse_positive_amount(context.app, arguments.amount)
+    app = context.app
+    amount = _parse_positive_amount(context.app, arguments.amount)
     # A supplier's refund is an income in an expense category, but a namesake of the same side comes first.
     categories = sorted(app.ledger.categories(), key=lambda row: row.kind is not arguments.kind)
     category = find_by_name(categories, arguments.category)

@@ -71,7 +71,8 @@ def take_upgrade_notice(store: Store) -> list[str]:
         if reading.session.scalar(select(ConversionNote.id).where(is_wanted).limit(1)) is None:
             return []
     with store.write_upkeep("") as unit:
-        unit.is_undoable, unit.workstation = False, ""
+        unit.is_undoable = False
+        unit.workstation = ""
         notes = unit.session.scalars(select(ConversionNote).where(is_wanted).order_by(ConversionNote.id)).all()
         for note in notes:
             note.is_read = True

@@ -40,7 +40,8 @@ def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     )
     if chooses_alternative(question):
         raise NothingToUndoError(N_("No invoice was cancelled."))
-    reason, today = _("Issued by mistake"), load_today(unit)
+    reason = _("Issued by mistake")
+    today = load_today(unit)
     notes = [issue_credit_note(unit, unit.load(Invoice, invoice_id), reason, today).number for invoice_id in active_ids]
     unit.label(N_("Invoicing, by the credit note {notes}"), notes=" … ".join(sorted({notes[0], notes[-1]})))
 

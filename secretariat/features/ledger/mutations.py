@@ -134,7 +134,8 @@ def reassign_to_party(unit: WriteUnit, row: Receivable | Transaction, party_id: 
         early = select_splits(Split.id).where(Split.receivable_id == row.id, Transaction.booked_on < open_on)
         is_locked = unit.session.scalar(early.limit(1)) is not None
     booked_to = row.booked_to or (row.party_id if is_locked else None)
-    row.party_id, row.booked_to = party_id, None if booked_to == party_id else booked_to
+    row.party_id = party_id
+    row.booked_to = None if booked_to == party_id else booked_to
 
 
 def build_credit_values(payment_id: int, paid_on: date) -> dict[str, object]:
@@ -227,7 +228,9 @@ def reverse_payment(
             "bounced."
         )
         raise CreditedChequeError(message, number=slip.number)
-    payment.cancelled_on, payment.cancel_reason, payment.ending = today, reason, ending
+    payment.cancelled_on = today
+    payment.cancel_reason = reason
+    payment.ending = ending
     if ended_on is None or payment.booked_on is None or (not (ending or slip) and ended_on <= payment.booked_on):
         delete_reallocations(unit, payment)
         set_booking_date(unit, payment, None)
@@ -256,7 +259,8 @@ def refund_credit(
     """
     session = unit.session
     session.execute(select(Payment.id).where(Payment.id == payment_id).with_for_update())
-    payment, currency = unit.get(Payment, payment_id), load_currency(session)
+    payment = unit.get(Payment, payment_id)
+    currency = load_currency(session)
     try:
         check_amount(amount, currency)
     except UserError as error:

@@ -35,7 +35,8 @@ def write_financial_report_pdf(
     target: Target, report: FinancialReport, letterhead: Letterhead, *, invariant: bool = False
 ) -> int:
     """Write the report and return the page count. The tables fit on one page up to some fifty categories."""
-    title, tables = format_report_title(report), build_printed_tables(report)
+    title = format_report_title(report)
+    tables = build_printed_tables(report)
     notes = (format_report_dates(report), describe_basis(report))
     with create_pdf(target, title=title, author=letterhead.name, invariant=invariant) as pdf:
         heading = Block(tuple(build_heading_strips(title, notes, wide=TEXT_WIDTH)))
@@ -63,7 +64,8 @@ def _iter_blocks(
             PdfColumn(title=table.title, width=TEXT_WIDTH - _AMOUNT_WIDTH * len(table.headers)),
             *(PdfColumn(title=header, width=_AMOUNT_WIDTH, align=Align.RIGHT) for header in table.headers),
         )
-        layout, strips = PdfTableLayout(columns, size=size, pitch=pitch, padding=padding), []
+        layout = PdfTableLayout(columns, size=size, pitch=pitch, padding=padding)
+        strips = []
         for line in table.lines:
             texts = [line.label, *("" if c.amount is None else format_money(c.amount, currency) for c in line.cells)]
             strips += layout.build_row([(((Face.BOLD, text),),) for text in texts] if line.is_total else texts)

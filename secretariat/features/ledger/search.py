@@ -31,7 +31,8 @@ def iter_transaction_entries(session: Session, _now: datetime, _today: date) -> 
         Transaction.description,
         Transaction.note,
     ).outerjoin(Party, Party.id == Transaction.party_id)
-    currency, category = load_currency(session), _("Transaction")
+    currency = load_currency(session)
+    category = _("Transaction")
     for id_, name, day, amount, text, note in session.execute(query.where(Transaction.kind == TransactionKind.OTHER)):
         yield SearchEntry(
             SearchGroup.PAYMENTS,

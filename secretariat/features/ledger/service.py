@@ -171,7 +171,8 @@ class LedgerService(BaseService):
             )
             usual_number = category.ledger_number if category.kind is command.kind else free_number
             category.name = "" if category.key and _(category.key.label) == command.name else command.name
-            category.kind, category.is_hidden = command.kind, command.is_hidden
+            category.kind = command.kind
+            category.is_hidden = command.is_hidden
             category.ledger_number = command.ledger_number or usual_number
             return unit.add(category).id
 
@@ -234,7 +235,8 @@ class LedgerService(BaseService):
                 transaction = unit.get(Transaction, transaction_id)
                 side_ids = at_bank if account_id is None else {account_id}
                 if transaction.slip_id is not None:
-                    transaction, side_ids = unit.get(Transaction, transaction.slip_id), at_bank
+                    transaction = unit.get(Transaction, transaction.slip_id)
+                    side_ids = at_bank
                 other = select(Split).where(Split.transaction_id == transaction.id, Split.account_id.in_(side_ids))
                 splits = () if transaction.account_id in side_ids else unit.session.scalars(other).all()
                 for side in splits or (transaction,):
@@ -269,11 +271,10 @@ class LedgerService(BaseService):
                 raise ValidationError({"amount": UserError(message, paid=paid_text)})
             receivable.amount = (receivable.amount or ZERO) + amount - current
             receivable.finance_category_id = unit.get(FinanceCategory, command.category_id).id
-            receivable.description, receivable.event_id = command.description, command.event_id
-            receivable.party_id, receivable.counterparty = (
-                command.party_id,
-                "" if command.party_id else command.counterparty,
-            )
+            receivable.description = command.description
+            receivable.event_id = command.event_id
+            receivable.party_id = command.party_id
+            receivable.counterparty = "" if command.party_id else command.counterparty
             receivable.called_on = receivable.starts_on = receivable.ends_on = command.called_on
             receivable.due_on = command.due_on or command.called_on
             if command.receipt is not None:
@@ -304,7 +305,8 @@ class LedgerService(BaseService):
     def cancel_receivable(self, receivable_id: int) -> None:
         """Give up from today what is left of a sale, a promise, a bill or a claim. Raises ``NotEditableError``."""
         with self._store.write("") as unit:
-            receivable, today = _load_own_receivable(unit, receivable_id), self._today(unit)
+            receivable = _load_own_receivable(unit, receivable_id)
+            today = self._today(unit)
             unit.label(N_("No longer owed: {name}"), name=receivable.description)
             amount, paid = load_amount_and_paid(unit.session, receivable_id)
             if not paid:
@@ -415,7 +417,8 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
         raise ValidationError({"method": UserError(message)})
     if transaction.number and command.amount < 0:
         raise ValidationError({"amount": UserError(N_("Enter the amount received."))})
-    account_id, booked_on = command.account_id or load_account_id_for(unit.session, command.method), command.paid_on
+    account_id = command.account_id or load_account_id_for(unit.session, command.method)
+    booked_on = command.paid_on
     is_same_cheque = is_cheque_received and command.id is not None and transaction.method is PaymentMethod.CHEQUE
     if is_same_cheque and transaction.number:  # correcting its label must not bring it back from the bank
         account_id = transaction.account_id or account_id
@@ -430,7 +433,8 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
     is_held = is_same_cheque and transaction.booked_on is None
     for column, value in Transaction.column_values(command).items():
         setattr(transaction, column, value)
-    transaction.account_id, transaction.booked_on = account_id, None if is_held else booked_on
+    transaction.account_id = account_id
+    transaction.booked_on = None if is_held else booked_on
     if command.id is not None:  # an amount that this window changed meanwhile is kept, and would not match the splits
         check_value_unchanged(command.amount, unit.add(transaction).amount)
     is_received = command.amount > 0 and not all(split.account_id for split in command.splits)
@@ -523,7 +527,9 @@ def _save_account(unit: WriteUnit, command: SaveAccount) -> int:
         if account.opened_on is None and open_on > date.min:
             account.opening_counts_from = open_on
         account.opening_balance, account.opened_on = opening
-    account.name, account.kind, account.is_closed = command.name, command.kind, command.is_closed
+    account.name = command.name
+    account.kind = command.kind
+    account.is_closed = command.is_closed
     account.ledger_number = command.ledger_number or account.ledger_number
     return account.id
 

@@ -41,7 +41,8 @@ class MailAccountStorage:
     """List, save and remove the sending accounts. Listing reads no database, so the window may do it at any time."""
 
     def __init__(self, store: Store) -> None:
-        self._store, self._settings = store, Settings()
+        self._store = store
+        self._settings = Settings()
         self._association_key = ""
         self._entries: list[dict[str, Any]] = []
         self._unsubscribe: Callable[[], None] | None = None

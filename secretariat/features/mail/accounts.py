@@ -287,7 +287,8 @@ def verify_microsoft_account(
     A colleague may sign in for a shared work mailbox: the test shows whether Microsoft allows it. Raises
     ``MailAccountError`` or ``OperationCancelledError``.
     """
-    sign_in, other_user = account.create_sign_in(), ""
+    sign_in = account.create_sign_in()
+    other_user = ""
     if open_browser is not None:
         try:
             user = sign_in.sign_in(open_browser, progress)

@@ -42,7 +42,9 @@ class BounceAndUnsubscribeScanner:
     timeout_s = 120.0
 
     def __init__(self, outbox: OutboxService, accounts: Callable[[], Sequence[MailAccount]], clock: Clock) -> None:
-        self._outbox, self._accounts, self._clock = outbox, accounts, clock
+        self._outbox = outbox
+        self._accounts = accounts
+        self._clock = clock
         self._lock = threading.Lock()
         self._progress = Progress()
 

@@ -300,7 +300,8 @@ def set_up_mail_account(context: CommandContext, arguments: Any) -> None:
         echo_error(url)
 
     context.app.store.check_permission(Permission.COMMON)  # before a test message leaves
-    account, password = _build_account(context, arguments), ""
+    account = _build_account(context, arguments)
+    password = ""
     if account.client_id:
         accounts.verify_microsoft_account(account, echo_link, echo_step, ConsoleProgress())
         echo(describe_microsoft_bounces())
@@ -320,7 +321,8 @@ def _build_account(context: CommandContext, arguments: Any) -> MailAccount:
     from secretariat.core.identifier_validation import check_email
     from secretariat.features.mail import account_advice, accounts
 
-    address, saved = arguments.address, context.app.mail_accounts.list_all()
+    address = arguments.address
+    saved = context.app.mail_accounts.list_all()
     if arguments.reply_to:
         check_email(arguments.reply_to)
     common = {"name": arguments.name, "reply_to": arguments.reply_to}

@@ -359,7 +359,8 @@ class LetterCorrespondence(Correspondence):
 
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
         """Render the template for one addressee, with subject, address, references and signatories."""
-        stationery, reader = self.stationery, self.readers[addressee.party_id]
+        stationery = self.stationery
+        reader = self.readers[addressee.party_id]
         values = {**self.build_merge_values(addressee), "by_email": by_email}
         if by_email and addressee.family is None and addressee.email.casefold() in self._shared_addresses:
             values |= build_recipient_values(replace(reader, civility=""), (), is_member=self.is_member(addressee))

@@ -31,7 +31,8 @@ class DraftFiles:
         Uses a subfolder if ``folder`` already contains drafts. On failure or cancellation, deletes the files and
         withdraws the mailing.
         """
-        progress, files = progress or Progress(), list[Path]()
+        progress = progress or Progress()
+        files = list[Path]()
         self._files_by_mailing[mailing_id] = files
         drafts = [row for row in self._outbox.messages(mailing_id) if row.state is MessageState.DRAFTED]
         try:

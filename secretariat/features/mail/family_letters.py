@@ -136,7 +136,8 @@ def combine_letters(letters: Sequence[tuple[str, Letter]], *, is_about_money: bo
             names_by_passage[passage].append(escape(name, quote=False))
     middle: list[LetterPart] = []
     for passage, names in names_by_passage.items():
-        title, (start, *rest) = _("For {names}:", names=format_list(names)), passage
+        title = _("For {names}:", names=format_list(names))
+        start, *rest = passage
         heading = f"<b>{title}</b>"
         # In one paragraph, so that the common text below does not seem to concern these members alone.
         if isinstance(start, LetterParagraphs) and not rest:

@@ -98,7 +98,8 @@ def print_letters(app: Application, mailing_id: int, target: Path, progress: Pro
     """
     progress = progress or Progress()
     letters = [row for row in app.outbox.messages(mailing_id) if row.state is MessageState.PRINTED]
-    envelopes, resent_count = _group_by_envelope(row for row in letters if not row.replaces_id), 0
+    envelopes = _group_by_envelope(row for row in letters if not row.replaces_id)
+    resent_count = 0
     pages: list[bytes] = []
     if any(row.replaces_id for row in letters):
         resent_pdf = io.BytesIO()

@@ -50,7 +50,8 @@ class MailMerge:
 
     def iter_messages(self, progress: Progress) -> Iterator[OutgoingMessage]:
         """Yield the e-mails, then the printed letters, in recipient order."""
-        done, total = 0, sum(map(len, self.channels_by_party.values()))
+        done = 0
+        total = sum(map(len, self.channels_by_party.values()))
         by_address: defaultdict[tuple[str, bool], list[Addressee]] = defaultdict(list)
         emailed = self._select_recipients({Channel.EMAIL})
         for addressee in emailed:
@@ -111,7 +112,8 @@ class MailMerge:
     def build_emails(self, group: Sequence[Addressee]) -> Iterator[OutgoingMessage]:
         """Yield each member's part of the one e-mail of a group: the common text, with their own attachments."""
         letter = self.text.build_email_letter(group)
-        text, page = render_letter_text(letter), render_letter_html(letter)
+        text = render_letter_text(letter)
+        page = render_letter_html(letter)
         for recipient, together in zip(group, address_together(group), strict=True):
             files = self.text.build_attachments(recipient, self.enclosures)
             email = OutgoingMessage(

@@ -42,7 +42,8 @@ from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import Channel, ContactRoleKind
 from secretariat.net.smtp_replies import BounceReason, classify_reply
 
-TEXT_MEDIA_TYPE, HTML_MEDIA_TYPE = "text/plain", "text/html"
+TEXT_MEDIA_TYPE = "text/plain"
+HTML_MEDIA_TYPE = "text/html"
 _MAX_RESULTS = 50
 _SHARED_CHANNELS = (Channel.EMAIL, Channel.PAPER)
 _BAD_ADDRESS_REASONS = frozenset({BounceReason.UNKNOWN, BounceReason.MALFORMED})
@@ -225,7 +226,8 @@ def load_bounced_addresses(session: Session) -> dict[str, date]:
     An address that has accepted an e-mail since then is left out. The stored replies are read anew each time, so that
     a better classification also applies to old files.
     """
-    later, zone = alias(Message, "later"), ZoneInfo(load_time_zone(session))
+    later = alias(Message, "later")
+    zone = ZoneInfo(load_time_zone(session))
     accepted_later = (
         later.address == Message.address,
         later.state == MessageState.ACCEPTED,
@@ -279,7 +281,8 @@ def load_current_addresses(
 
 def _format_envelope(message: Message, reader: MemberAddressee) -> str:
     """Return a recipient's postal address, under the message's names as long as these adults read the mail."""
-    lines, family = reader.address_lines, reader.family
+    lines = reader.address_lines
+    family = reader.family
     if lines and family and message.addressed_to and not has_other_readers(reader, message.relative_ids):
         lines = (message.addressed_to, *family.street_lines)
     return "\n".join(lines)

@@ -57,7 +57,8 @@ class RefusalStreak:
 
     def add_refusal(self, email: RefusedEmail) -> bool:
         """Note a refusal and return whether it is in doubt."""
-        fingerprint, reason = fingerprint_reply(email.reply), email.refusal.reason
+        fingerprint = fingerprint_reply(email.reply)
+        reason = email.refusal.reason
         is_confirmed = self.is_repeated(email.number, email.reply) and fingerprint not in self._doubted
         # Waiting does not make a message smaller or mend an address.
         if reason in (BounceReason.HEAVY, BounceReason.MALFORMED) or (

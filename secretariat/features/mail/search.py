@@ -25,7 +25,8 @@ from secretariat.hookspecs.search import (
 
 def iter_mailing_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for the title of each mailing."""
-    zone, category = ZoneInfo(load_time_zone(session)), _("Mailings")
+    zone = ZoneInfo(load_time_zone(session))
+    category = _("Mailings")
     for id_, title, at in session.execute(select(Mailing.id, Mailing.title, Mailing.created_at)):
         day = at.astimezone(zone).date()
         yield SearchEntry(

@@ -66,7 +66,8 @@ class SentMailLog:
     """
 
     def __init__(self) -> None:
-        self._file, lines = sent_mail_log_file(), list[bytes]()
+        self._file = sent_mail_log_file()
+        lines = list[bytes]()
         with suppress(OSError, InfrastructureError):
             ensure_folder(self._file.parent)
             lines = self._file.read_bytes().splitlines(keepends=True)
@@ -117,7 +118,9 @@ class MailSender:
     pace_s = SMTP_PACE_S
 
     def __init__(self, outbox: OutboxService, accounts: Callable[[], Sequence[MailAccount]], clock: Clock) -> None:
-        self._outbox, self._accounts, self._clock = outbox, accounts, clock
+        self._outbox = outbox
+        self._accounts = accounts
+        self._clock = clock
         self._lock = threading.Lock()
         self._progress = Progress()
 
@@ -139,12 +142,14 @@ class MailSender:
         senders = [account.address for account in accounts]
         has_changed = bool(self._outbox.mark_interrupted_uncertain())
         halted = None
-        sent, undelivered = 0, tuple[UndeliveredEmail, ...]()
+        sent = 0
+        undelivered = tuple[UndeliveredEmail, ...]()
         for account in accounts:
             due = self._outbox.find_next_due_time([account.address])
             if due is not None and due <= self._clock.now() and not progress.is_cancelled:
                 result = _AccountDelivery(self._outbox, account, self._clock, progress, self.pace_s).run()
-                sent, has_changed = sent + result.sent, True
+                sent = sent + result.sent
+                has_changed = True
                 undelivered += result.undelivered
                 halted = result if result.halt else halted
         if has_changed:
@@ -166,9 +171,13 @@ class _AccountDelivery:
     def __init__(
         self, outbox: OutboxService, account: MailAccount, clock: Clock, progress: Progress, pace_s: float
     ) -> None:
-        self._outbox, self._account, self._clock, self._progress = outbox, account, clock, progress
+        self._outbox = outbox
+        self._account = account
+        self._clock = clock
+        self._progress = progress
         self._pace_s = pace_s
-        self._sent_count, self._sent_log = 0, SentMailLog()
+        self._sent_count = 0
+        self._sent_log = SentMailLog()
         self._pending_result: SendOutcome | None = None  # outcome of the last message, not saved yet
         self._host = find_provider_by_smtp_server(account.server)
         self._quota = self._compute_quota()
@@ -334,7 +343,8 @@ def build_outbox_mail(
     due: ClaimedEmail, account: MailAccount | None = None, sent_at: datetime | None = None
 ) -> ComposedMail:
     """Build the e-mail for an outbox message; without ``account``, build a draft with no sender."""
-    content, unsubscribe_subject = due.content, _("No more letters")
+    content = due.content
+    unsubscribe_subject = _("No more letters")
     can_unsubscribe = any(kind.can_unsubscribe for kind in find_mailing_kinds(due.kind)) or (
         due.kind == COPY_MAILING_KIND and f"subject={quote(unsubscribe_subject)}" in content.page
     )

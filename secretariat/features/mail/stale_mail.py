@@ -25,7 +25,9 @@ DEATH_RECORDED = N_("Death of {person} recorded")
 """Only this journal message distinguishes a contact's death from a departure (decision 053)."""
 
 # Built once, on plain columns: these run before every e-mail.
-_contact, _membership, _change = Contact.__table__.c, Membership.__table__.c, journal_change.c
+_contact = Contact.__table__.c
+_membership = Membership.__table__.c
+_change = journal_change.c
 _LATEST_STATE = select(_membership.state).order_by(_membership.id.desc()).limit(1)
 _STATE_OF_PARTY = _LATEST_STATE.where(_membership.party_id == bindparam("party_id"))
 _CONTACTS_DECEASED_AS_MEMBERS = select(_contact.person_id, _contact.email).where(

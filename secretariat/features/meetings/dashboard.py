@@ -81,9 +81,11 @@ def iter_live_meeting_todos(meetings: Iterable[MeetingRow], today: date) -> Iter
         title = _("Resume the meeting: {title}") if is_open else _("Start the meeting: {title}")
         route: Route = LiveMeetingRoute(meeting.id)
         if meeting.has_short_minutes:
-            title, route = _("Write the notes: {title}"), MeetingRoute(meeting.id, MeetingStep.MINUTES)
+            title = _("Write the notes: {title}")
+            route = MeetingRoute(meeting.id, MeetingStep.MINUTES)
         elif meeting.is_informal and not is_open:
-            title, route = _("Write the minutes: {title}"), MeetingRoute(meeting.id, MeetingStep.MINUTES)
+            title = _("Write the minutes: {title}")
+            route = MeetingRoute(meeting.id, MeetingStep.MINUTES)
         yield TodoItem(
             key=f"sitting:{meeting.id}",
             urgency=Urgency.TODAY,
@@ -103,14 +105,14 @@ def build_convocation_todo(meeting: MeetingDetail, count: int, today: date) -> T
     if days_left > _CONVOCATION_AHEAD_DAYS or meeting.held_on < today or not meeting.shows_deadline:
         return None
     if days_left < 0 and meeting.sending.is_advised:
-        when, urgency = _("as soon as possible"), Urgency.URGENT
+        when = _("as soon as possible")
+        urgency = Urgency.URGENT
     elif days_left < 0:
-        when, urgency = (
-            _("too late since {day}", day=locale_formatting.format_short_day_month(meeting.sending.last_on)),
-            Urgency.URGENT,
-        )
+        when = _("too late since {day}", day=locale_formatting.format_short_day_month(meeting.sending.last_on))
+        urgency = Urgency.URGENT
     elif days_left == 0:
-        when, urgency = _("last day"), Urgency.URGENT
+        when = _("last day")
+        urgency = Urgency.URGENT
     else:
         when = _("until {date}", date=locale_formatting.format_short_day_month(meeting.sending.last_on))
         urgency = Urgency.URGENT if days_left <= _SOON_DAYS else Urgency.TODAY if days_left <= 7 else Urgency.WEEK
@@ -241,7 +243,8 @@ def find_pending_declaration(
 
     A declaration also covers all earlier changes.
     """
-    rows, amended = tuple(declarations), set(amended_on)
+    rows = tuple(declarations)
+    amended = set(amended_on)
     declared_until = max((row.changed_on for row in rows if row.declared_on is not None), default=date.min)
     officer_change_dates = {row.changed_on for row in rows}
     for day in sorted(officer_change_dates | amended):
@@ -326,10 +329,12 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
             route=MeetingsRoute(),
         )
     roll = app.meetings.roll(assembly.id)
-    figures, quorum = roll.quorum, app.meetings.quorum(assembly.id, roll)
+    figures = roll.quorum
+    quorum = app.meetings.quorum(assembly.id, roll)
     present_count = quorum.room + (quorum.remote if quorum.counts_remote else 0)
     proxy_weight = quorum.represented if quorum.counts_represented else 0
-    counted, needed = quorum.counted, quorum.threshold
+    counted = quorum.counted
+    needed = quorum.threshold
     if needed is None:
         sentence = ngettext("{count} voter", "{count} voters", figures.voter_count)
     elif roll.frozen_at is not None and app.live_meeting.detail(assembly.id).movements:

@@ -193,7 +193,9 @@ def iter_generated_minutes_entries(session: Session, now: datetime, today: date)
 
 
 def _iter_paragraph_entries(meeting: _SearchedMeeting, body: str) -> Iterator[SearchEntry]:
-    route, title, category = MeetingRoute(meeting.id, MeetingStep.MINUTES), meeting.source.title, meeting.minutes_label
+    route = MeetingRoute(meeting.id, MeetingStep.MINUTES)
+    title = meeting.source.title
+    category = meeting.minutes_label
     padded = [("", ""), *iter_plain_paragraphs(body), ("", "")]
     details = {
         heading: join_details(

@@ -47,11 +47,9 @@ def list_saved_lists(context: CommandContext, arguments: Any) -> None:
     )
 
     app = context.app
-    rows, fields, today = (
-        app.overview.rows(),
-        build_filter_fields(app.members.extra_fields(), load_date_fields(app)),
-        app.today,
-    )
+    rows = app.overview.rows()
+    fields = build_filter_fields(app.members.extra_fields(), load_date_fields(app))
+    today = app.today
     summaries = [
         (
             name,
@@ -86,7 +84,8 @@ def parse_member_filter(app: Application, arguments: Any) -> MemberPredicate | N
     from secretariat.features.members.commands import SaveList
     from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
 
-    fields, today = build_filter_fields(app.members.extra_fields(), load_date_fields(app), app.member_kind), app.today
+    fields = build_filter_fields(app.members.extra_fields(), load_date_fields(app), app.member_kind)
+    today = app.today
     saved = next(
         (
             saved_list
@@ -218,7 +217,8 @@ def _echo_members(app: Application, rows: Sequence[MemberRow]) -> None:
 def _echo_persons(app: Application, rows: Sequence[MemberRow]) -> None:
     from secretariat.features.members.rules.extra_fields import format_extra_value
 
-    currency, field_names = app.association.detail().currency, [field.name for field in app.members.custom_fields()]
+    currency = app.association.detail().currency
+    field_names = [field.name for field in app.members.custom_fields()]
     titles = (_("No."), _("Name"), _("First name"), _("Phone"), _("E-mail"), pgettext("member", "Rate"))
     echo_table(
         (*titles, pgettext("one year", "Dues"), *field_names),
@@ -243,7 +243,8 @@ def import_members(context: CommandContext, arguments: Any) -> None:
     from secretariat.features.members.importing.rate_matching import UnknownActivitiesError, UnknownRatesError
     from secretariat.features.members.importing.rows import get_default_payment_date
 
-    answers, overrides = _parse_import_answers(context.app, arguments), {}
+    answers = _parse_import_answers(context.app, arguments)
+    overrides = {}
     for pair in arguments.mapping:
         header, separator, field = pair.partition("=")
         if not separator or not header or not field:
@@ -391,7 +392,8 @@ def _iter_import_notes(report: ImportReport, arguments: Any, paid_on: date) -> I
     if report.new_fields:
         yield _("New custom fields: {names}.", names=", ".join(report.new_fields))
     if report.payments.count and arguments.dues:
-        count, detail = report.payments.count, report.payments.detail
+        count = report.payments.count
+        detail = report.payments.detail
         yield ngettext("{count} payment: {detail}", "{count} payments: {detail}", count, detail=detail)
         if report.payments.has_undated:
             yield _(

@@ -49,7 +49,8 @@ def compute_member_figures(
     ends = [*_list_month_ends(today, 11), today]
     if not coverage.covers(ends[0], today):
         ends = [*(end for end in ends[:-1] if end >= coverage.entered_on), today]
-    counts, next_year = [0] * len(ends), add_months(year_starts_on, 12)
+    counts = [0] * len(ends)
+    next_year = add_months(year_starts_on, 12)
     joined = left = unreachable = 0
     candidates: list[str] = []
     for row in rows:
@@ -97,7 +98,8 @@ def build_members_figure(figures: MemberFigures) -> KeyFigure:
     sentence = ", ".join(part for part, count in ((joined, figures.joined_count), (left, figures.left_count)) if count)
     if not sentence:
         sentence = _("no change since {month}", month=month) if figures.is_year_covered else _("as of today")
-    trend, description = figures.trend, _("No data")
+    trend = figures.trend
+    description = _("No data")
     if len(trend) > 1:
         description = _(
             "From {first} to {last} members in {months} months", first=trend[0], last=trend[-1], months=len(trend)

@@ -18,7 +18,9 @@ def create_demo_list(app: Application, profile: DemoProfile) -> None:
     """Create a sample saved list of members with late dues."""
     late = Criterion(GROUP, CriterionOperator.IS, LATE)
     if profile.territory is Territory.METROPOLE:
-        name, other = "Retardataires du 79", Criterion("departement", CriterionOperator.IS, "79")
+        name = "Retardataires du 79"
+        other = Criterion("departement", CriterionOperator.IS, "79")
     else:
-        name, other = "Retardataires, 10 salariés et plus", Criterion("headcount", CriterionOperator.AT_LEAST, "10")
+        name = "Retardataires, 10 salariés et plus"
+        other = Criterion("headcount", CriterionOperator.AT_LEAST, "10")
     app.members.save_list(SaveList(name=name, criteria=(late, other)))

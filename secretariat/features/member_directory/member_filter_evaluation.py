@@ -30,11 +30,18 @@ from secretariat.features.members.rules.field_definitions_and_defaults import Or
 from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
 from secretariat.hookspecs.member_directory import MEMBER_DATE_FILTERS, MemberDateField
 
-ALL, UP_TO_DATE, LATE, CANDIDATES, FORMER = "all", "up_to_date", "late", "candidates", "former"
-UNPAID, NOT_RENEWED = "unpaid", "not_renewed"
-GROUP, SEARCH = "group", "search"
+ALL = "all"
+UP_TO_DATE = "up_to_date"
+LATE = "late"
+CANDIDATES = "candidates"
+FORMER = "former"
+UNPAID = "unpaid"
+NOT_RENEWED = "not_renewed"
+GROUP = "group"
+SEARCH = "search"
 ACTIVITY = "activity"
-YES, NO = "yes", "no"
+YES = "yes"
+NO = "no"
 
 MemberPredicate = Callable[[MemberRow], bool]
 _CUSTOM_FIELD_PREFIX = "extra."
@@ -278,7 +285,9 @@ def _iter_includes_former(criteria: Iterable[Criterion]) -> Iterator[bool]:
 
 
 def _build_predicate(criterion: Criterion, filter_field: MemberFilterField, today: date) -> MemberPredicate:
-    get_value, test, value = filter_field.get_value, criterion.test, criterion.value
+    get_value = filter_field.get_value
+    test = criterion.test
+    value = criterion.value
     if test in _OPPOSITES:
         predicate = _build_predicate(criterion._replace(test=_OPPOSITES[test]), filter_field, today)
         return lambda row: not predicate(row)
@@ -291,7 +300,8 @@ def _build_predicate(criterion: Criterion, filter_field: MemberFilterField, toda
             value in actual if isinstance(actual := get_value(row), tuple) else to_criterion_value(actual) == value
         )
     if test in _TEXT_COMPARISONS:
-        expected, compare = _normalize_for_match(value), _TEXT_COMPARISONS[test]
+        expected = _normalize_for_match(value)
+        compare = _TEXT_COMPARISONS[test]
         return lambda row: compare(_normalize_for_match(to_criterion_value(get_value(row))), expected)
     if test is CriterionOperator.LAST_DAYS:
         return _build_range_predicate(get_value, date.fromisoformat, today - timedelta(days=int(value)), today)

@@ -51,14 +51,17 @@ def write_labels(
     check_label_placement(label_sheet, start_cell, offset_mm)
     total = len(labels) if isinstance(labels, Sized) else 0
     with create_pdf(target, title=_("Address labels"), author=author, invariant=invariant) as pdf:
-        canvas, current, count = pdf.new_canvas(), 1, 0
+        canvas = pdf.new_canvas()
+        current = 1
+        count = 0
         if outlines:
             draw_outlines(canvas, label_sheet, offset_mm)
         for count, label in enumerate(labels, start=1):
             page, x, y = locate_cell(label_sheet, count, start_cell)
             if page != current:
                 pdf.add_page(canvas)
-                canvas, current = pdf.new_canvas(), page
+                canvas = pdf.new_canvas()
+                current = page
                 if outlines:
                     draw_outlines(canvas, label_sheet, offset_mm)
             _draw_label(canvas, label_sheet, label, x + offset_mm[0], y + offset_mm[1], is_demonstration)

@@ -120,7 +120,8 @@ def fill_card_sheets(
     if outlines:
         draw_outlines(marks_canvas, label_sheet, offset_mm)
     marks = pdf.share(marks_canvas)
-    canvas, current = pdf.new_canvas(), 1
+    canvas = pdf.new_canvas()
+    current = 1
     count = 0
     for count, card in enumerate(cards, start=1):
         page, x, y = locate_cell(label_sheet, count, start_cell)
@@ -131,7 +132,8 @@ def fill_card_sheets(
             if page == MAX_FULLY_TAGGED:
                 pdf.is_brief = True
                 draw = make_painter()
-            canvas, current = pdf.new_canvas(), page
+            canvas = pdf.new_canvas()
+            current = page
         draw(canvas, card, x + offset_mm[0], y + offset_mm[1])
         if progress is not None:
             progress.update(count, total)
@@ -145,7 +147,8 @@ def fill_card_sheets(
 def write_card(target: Target, issuer: CardIssuer, card: MembershipCard) -> None:
     """Write a PDF with a single card, to print at home or show on a phone. Raises ``PdfWriteError``."""
     label_sheet = get_label_sheet("C32011")
-    x, y = (PAGE_WIDTH - label_sheet.width) / 2, 30.0
+    x = (PAGE_WIDTH - label_sheet.width) / 2
+    y = 30.0
     with create_pdf(target, title=_("Membership card"), author=issuer.name) as pdf:
         canvas = pdf.new_canvas()
         canvas.draw_rect(x, y, label_sheet.width, label_sheet.height, radius=3.18, stroke=MARK, weight=0.4)
@@ -161,7 +164,8 @@ def draw_outlines(canvas: PdfCanvas, sheet: LabelSheet, offset_mm: tuple[float, 
     """Draw the border of every cell of a label sheet."""
     for n in range(1, sheet.cell_count + 1):
         _page, x, y = locate_cell(sheet, n)
-        left, top = x + offset_mm[0], y + offset_mm[1]
+        left = x + offset_mm[0]
+        top = y + offset_mm[1]
         canvas.draw_rect(
             left, top, sheet.width, sheet.height, radius=3.18 if sheet.is_cards else 0, stroke=HAIRLINE, weight=0.4
         )
@@ -180,7 +184,8 @@ def draw_cut_marks(canvas: PdfCanvas, sheet: LabelSheet, offset_mm: tuple[float,
     for left, following in pairwise(lefts):
         available = following - left - sheet.width
         if available >= 4:
-            middle, half = following - available / 2, min(_MARK_LENGTH, available - 2) / 2
+            middle = following - available / 2
+            half = min(_MARK_LENGTH, available - 2) / 2
             for y in ys:
                 canvas.draw_rule(middle - half, y, middle + half, y, stroke=MARK, weight=0.4)
     for start, end in _find_margin_marks(0.0, tops[0]) + _find_margin_marks(tops[-1] + sheet.height, PAGE_HEIGHT):
@@ -229,7 +234,8 @@ class _CardPainter:
         else:
             self._draw_full(canvas, card, text_x, y, indent, left_of_code - indent, top_of_code)
         self._draw_validity(canvas, card, x, y, left_of_code)
-        left, top = x + self._right - QR_SIDE, y + self._bottom - QR_SIDE
+        left = x + self._right - QR_SIDE
+        top = y + self._bottom - QR_SIDE
         mark = self._codes.get((left, top))
         if mark is None:
             alt_text = _("QR code of this card")
@@ -317,7 +323,8 @@ class _CardPainter:
             draw_demonstration_tag(canvas, x=x + right, y=y + top, size=4.0, align="right")
 
     def _build_header(self, year_label: str) -> SharedDrawing:
-        issuer, canvas = self._issuer, self._pdf.new_canvas()
+        issuer = self._issuer
+        canvas = self._pdf.new_canvas()
         side = 6.0 if self._is_compact else 8.0
         used = draw_emblem(
             self._pdf,

@@ -117,7 +117,8 @@ def iter_party_entries(session: Session, _now: datetime, today: date) -> Iterato
     wards = select(Guardianship.guardian_id, Guardianship.minor_id).order_by(Guardianship.id.desc())
     for guardian_id, minor_id in dict(session.execute(wards).all()).items():
         if guardian_id not in members and minor_id in members:
-            row, detail = parties_by_id[guardian_id], _("Legal guardian of {name}", name=parties_by_id[minor_id].name)
+            row = parties_by_id[guardian_id]
+            detail = _("Legal guardian of {name}", name=parties_by_id[minor_id].name)
             yield SearchEntry(
                 SearchGroup.PEOPLE,
                 MemberRoute(minor_id),
@@ -143,7 +144,9 @@ def iter_party_entries(session: Session, _now: datetime, today: date) -> Iterato
     ):
         if firm_id not in members:
             continue
-        row, firm, (number, search_rank) = parties_by_id[person_id], parties_by_id[firm_id], members[firm_id]
+        row = parties_by_id[person_id]
+        firm = parties_by_id[firm_id]
+        number, search_rank = members[firm_id]
         has_left = until is not None and until < today
         is_coming = since is not None and since > today
         when = _("former contact") if has_left else until and _("until {day}", day=format_short_day_month(until, today))

@@ -140,7 +140,8 @@ def _merge_members(context: CommandContext, arguments: Any) -> None:
 
 
 def _unmerge(context: CommandContext, arguments: Any) -> None:
-    merge_service, numbers = context.app.merge, [number.lstrip("0") for number in arguments.numbers]
+    merge_service = context.app.merge
+    numbers = [number.lstrip("0") for number in arguments.numbers]
     merge_row = next((row for row in merge_service.merges() if [row.number.lstrip("0")] == numbers), None)
     if merge_row is None:
         raise NotFoundError(N_("Give the number of a merged record. Run “merge --done” to list them."))

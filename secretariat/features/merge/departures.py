@@ -195,7 +195,8 @@ def _build_club_affiliation(mandate: Mandate, body: Committee, *, is_member: boo
 def _build_seat_affiliation(
     session: Session, mandate: Mandate, body: Committee, firm: str, today: date
 ) -> ContactAffiliation:
-    title, board = format_seat_title(session, mandate, body), find_next_board_meeting(session, today)
+    title = format_seat_title(session, mandate, body)
+    board = find_next_board_meeting(session, today)
     if (end := mandate.ended_on or mandate.planned_end_on) is not None:
         title = _("{mandate}, until {year}", mandate=title, year=end.year)
     if board is None:
@@ -215,11 +216,10 @@ def load_death_impact(session: Session, contact_id: int, on: date, today: date) 
 
     Only the successor is left to choose. Raises ``NotFoundError``.
     """
-    impact, person_id = (
-        load_departure_impact(session, contact_id, on, today),
-        session.get_one(Contact, contact_id).person_id,
-    )
-    current_mandates, ends = load_current_mandates(session, on, Mandate.person_id == person_id), _("Ends on that date")
+    impact = load_departure_impact(session, contact_id, on, today)
+    person_id = session.get_one(Contact, contact_id).person_id
+    current_mandates = load_current_mandates(session, on, Mandate.person_id == person_id)
+    ends = _("Ends on that date")
     if (board := find_next_board_meeting(session, today)) is None:
         vacant = _("Ends on that date. A task will remind you of the vacant seat")
     else:
@@ -308,7 +308,8 @@ def change_firm(unit: WriteUnit, command: ChangeFirm, today: date) -> None:
     Raises ``ValidationError``, ``ContactChangeError``, or a ``UserError`` for a stale record.
     """
     contact = unit.load(Contact, command.contact_id, command.version)
-    person, since = unit.get(Party, contact.person_id), command.since
+    person = unit.get(Party, contact.person_id)
+    since = command.since
     if contact.until is not None and contact.until < since:
         raise ContactChangeError(
             N_("{person} left on {date} already."), person=person.name, date=format_short_date(contact.until)
@@ -354,11 +355,9 @@ def change_firm(unit: WriteUnit, command: ChangeFirm, today: date) -> None:
     for affiliation in impact.registrations:
         if affiliation.id in command.registrations:
             registration = unit.get(Registration, affiliation.id)
-            registration.organisation_id, registration.organisation_name, registration.email = (
-                firm.id,
-                firm.name,
-                command.email,
-            )
+            registration.organisation_id = firm.id
+            registration.organisation_name = firm.name
+            registration.email = command.email
         else:
             message = _("Ask who comes in place of {person}: {event}", person=impact.name, event=affiliation.title)
             add_departure_task(unit, impact, since, message)
@@ -434,7 +433,8 @@ def _leave_club(unit: WriteUnit, mandate: Mandate, since: date, follows_to: Part
         return
     if follows_to is not None:
         unit.add(Mandate(**Mandate.column_values(mandate) | {"organisation_id": follows_to.id, "starts_on": since}))
-    mandate.ended_on, mandate.end_reason = max(since - timedelta(days=1), mandate.starts_on), _("Changed organisation")
+    mandate.ended_on = max(since - timedelta(days=1), mandate.starts_on)
+    mandate.end_reason = _("Changed organisation")
 
 
 def add_departure_task(unit: WriteUnit, impact: DepartureImpact, on: date, text: str) -> None:
@@ -452,8 +452,11 @@ def record_death(unit: WriteUnit, command: RecordDeath, today: date) -> None:
     Raises ``ValidationError`` for an impossible date, ``ContactChangeError`` if the contact has already left, and a
     ``UserError`` for a stale record or a wrong membership state.
     """
-    session, contact, day = unit.session, unit.load(Contact, command.contact_id, command.version), command.died_on
-    impact, person_id = load_death_impact(session, contact.id, day, today), contact.person_id
+    session = unit.session
+    contact = unit.load(Contact, command.contact_id, command.version)
+    day = command.died_on
+    impact = load_death_impact(session, contact.id, day, today)
+    person_id = contact.person_id
     if contact.until is not None and contact.until < today:
         raise ContactChangeError(
             N_("{person} left on {date} already."), person=impact.name, date=format_short_date(contact.until)
@@ -478,13 +481,15 @@ def record_death(unit: WriteUnit, command: RecordDeath, today: date) -> None:
         iter_upcoming_registrations(session, today, Registration.person_id == person_id)
     ):
         event = session.get_one(Event, registration.event_id, with_for_update=True)
-        registration.state, registration.arrived_at = RegistrationState.CANCELLED, None
+        registration.state = RegistrationState.CANCELLED
+        registration.arrived_at = None
         for promoted in promote_waiting(unit, event):
             add_departure_task(
                 unit, impact, today, _("Tell {person} that a place is free: {event}", person=promoted.name, event=title)
             )
     for mandate in (unit.get(Mandate, affiliation.id) for affiliation in (*impact.clubs, *impact.seats)):
-        mandate.ended_on, mandate.end_reason = max(day, mandate.starts_on), _("Death")
+        mandate.ended_on = max(day, mandate.starts_on)
+        mandate.end_reason = _("Death")
     if impact.seats:
         refer_seats_to_board(
             unit, impact, _("Vacant seat after the death of {person}", person=impact.name), today, today

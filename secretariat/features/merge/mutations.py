@@ -92,13 +92,13 @@ def merge_roll_lines(unit: WriteUnit, kept: Party, absorbed_id: int, membership:
             line.membership_id = membership.id if membership and line.membership_id else None
         else:
             if line.may_vote and not kept_line.may_vote:  # the dues were paid under the other record
-                kept_line.may_vote, kept_line.votes, kept_line.reasons, kept_line.correction = (
-                    True,
-                    line.votes,
-                    line.reasons,
-                    correction,
-                )
-            line.may_vote, line.votes, line.reasons = False, 0, [[MERGED, {"name": kept.name}]]
+                kept_line.may_vote = True
+                kept_line.votes = line.votes
+                kept_line.reasons = line.reasons
+                kept_line.correction = correction
+            line.may_vote = False
+            line.votes = 0
+            line.reasons = [[MERGED, {"name": kept.name}]]
         line.correction = correction
         session.flush()
 
@@ -194,8 +194,10 @@ def _join_registrations(unit: WriteUnit, *both: Registration) -> None:
 
     staying, other = sorted(both, key=lambda row: (is_used(row), progress(row)), reverse=True)
     if progress(other) > progress(staying):
-        staying.state, staying.arrived_at = other.state, other.arrived_at
-    other.state, other.arrived_at = RegistrationState.CANCELLED, None
+        staying.state = other.state
+        staying.arrived_at = other.arrived_at
+    other.state = RegistrationState.CANCELLED
+    other.arrived_at = None
 
 
 def _get_end_date(mandate: Mandate) -> date:
@@ -211,7 +213,9 @@ def apply_merge(unit: WriteUnit, merge: PartyMerge, taken_keys: Collection[str])
 
     ``taken_keys`` lists the compared fields for which the absorbed record's value wins.
     """
-    kept, absorbed, on = unit.get(Party, merge.kept_id), unit.get(Party, merge.absorbed_id), merge.merged_on
+    kept = unit.get(Party, merge.kept_id)
+    absorbed = unit.get(Party, merge.absorbed_id)
+    on = merge.merged_on
     before = kept.name
     _take_values(unit, kept, absorbed, taken_keys)
     _drop_rejected_rows(unit, kept, absorbed, taken_keys)
@@ -229,7 +233,8 @@ def apply_merge(unit: WriteUnit, merge: PartyMerge, taken_keys: Collection[str])
         update_name_references(unit, name, kept.name)
     unit.session.flush()
     if not absorbed.is_archived:
-        kept.is_archived, absorbed.is_archived = False, True
+        kept.is_archived = False
+        absorbed.is_archived = True
     unit.session.flush()
 
 
@@ -289,10 +294,8 @@ def _merge_memberships(
     future_states = [change for change in states if change.since > on]
     if rank_membership_state(duplicate.state) > rank_membership_state(surviving.state):
         period = Membership.column_values(duplicate) | {"party_id": kept.id, "number": surviving.number}
-        surviving, copied = (
-            _update_membership(unit, Membership() if surviving.state in ENDED else surviving, period),
-            states,
-        )
+        surviving = _update_membership(unit, Membership() if surviving.state in ENDED else surviving, period)
+        copied = states
     elif surviving.state is duplicate.state and surviving.left_on is None and future_states:
         copied = future_states
         _update_membership(unit, surviving, {"left_on": duplicate.left_on, "state_since": surviving.state_since or on})
@@ -375,7 +378,8 @@ def _is_duplicate_message(unit: WriteUnit, message: Message, kept_id: int) -> bo
 
 def _break_parent_cycle(unit: WriteUnit, kept: Party) -> None:
     """Clear the parent of a record that the merge made its own ancestor."""
-    seen, ancestor_id = {kept.id}, kept.parent_id
+    seen = {kept.id}
+    ancestor_id = kept.parent_id
     while ancestor_id is not None and ancestor_id not in seen:
         seen.add(ancestor_id)
         ancestor_id = unit.get(Party, ancestor_id).parent_id
@@ -391,7 +395,8 @@ def unmerge_records(unit: WriteUnit, merge_id: int) -> tuple[str, str]:
     """
     session = unit.session
     merge = load_merge(session, merge_id)
-    merged, open_on = RevertibleMerge(session, merge), load_first_unlocked_date(session)
+    merged = RevertibleMerge(session, merge)
+    open_on = load_first_unlocked_date(session)
     if merged.obstacle:
         raise merged.obstacle
     for change in (row_change for row_change in reversed(merged.row_changes) if row_change.operation != "insert"):

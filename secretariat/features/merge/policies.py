@@ -58,7 +58,8 @@ def belongs_to_final_meeting(session: Session, table: str, values: Mapping[str, 
         meeting = session.get(Meeting, meeting_id)
         return meeting is not None and is_meeting_final(session, meeting)
     for key in Base.metadata.tables[table].foreign_keys:
-        parent_table, id_ = key.column.table.name, values.get(key.parent.name)
+        parent_table = key.column.table.name
+        id_ = values.get(key.parent.name)
         owner = (
             session.get(get_model_class(parent_table), id_)
             if parent_table in SEALED_TABLES and id_ is not None

@@ -102,7 +102,8 @@ def load_mergeable_pair(session: Session, one_id: int, other_id: int, on: date) 
 
     Raises ``CannotMergeError``, ``PartyKindMismatchError`` or ``NotFoundError``.
     """
-    first, second = members.load_member_detail(session, one_id, on), members.load_member_detail(session, other_id, on)
+    first = members.load_member_detail(session, one_id, on)
+    second = members.load_member_detail(session, other_id, on)
     if first.id == second.id:
         raise CannotMergeError(N_("You chose the same record twice. Choose another one."))
     for record in (first, second):
@@ -149,7 +150,8 @@ def find_shared_contacts(
     """
     persons = [contact.person_id for contact in (*kept.contacts, *absorbed.contacts)]
     member_ids = set(session.scalars(select(Membership.party_id).where(Membership.party_id.in_(persons))))
-    kept_contacts, pairs = [contact for contact in kept.contacts if contact.is_present(on)], []
+    kept_contacts = [contact for contact in kept.contacts if contact.is_present(on)]
+    pairs = []
     absorbed_contacts = [contact for contact in absorbed.contacts if contact.is_present(on)]
     common_ids = {contact.person_id for contact in kept_contacts} & {contact.person_id for contact in absorbed_contacts}
     paired_ids: set[int] = set()
@@ -198,7 +200,9 @@ def load_merge(session: Session, merge_id: int) -> MergeRow:
     return merge
 
 
-NAME, ADDRESS, EXTRA = Party.name.key, "address", "extra."
+NAME = Party.name.key
+ADDRESS = "address"
+EXTRA = "extra."
 HEADCOUNT, CATEGORY, COLLEGE = (kind.__tablename__ for kind in (Headcount, Category, College))
 
 _COLUMN_GROUPS = {
@@ -231,7 +235,8 @@ def compare_fields(
     kept_values, absorbed_values = (
         dict(_iter_field_values(session, *both)) for both in ((kept, absorbed), (absorbed, kept))
     )
-    differing, same = [], []
+    differing = []
+    same = []
     for key in kept_values | absorbed_values:
         kept_value, absorbed_value = (
             values.get(key, ComparedValue(text="")) for values in (kept_values, absorbed_values)
@@ -336,7 +341,8 @@ def build_merge_preview(
 ) -> MergePreview:
     """Compare two records and list the effects of merging them."""
     differing, same = compare_fields(session, kept, absorbed)
-    shared, ids = find_shared_contacts(session, kept, absorbed, on), (kept.id, absorbed.id)
+    shared = find_shared_contacts(session, kept, absorbed, on)
+    ids = (kept.id, absorbed.id)
     identifying_keys = (*list_fields_tagged(REGISTRY_ID), "born_on")
     conflicts = [
         field.title for field in differing if field.key in identifying_keys and field.kept.text and field.absorbed.text
@@ -622,9 +628,11 @@ def _describe_lost_membership_facts(kept: MemberDetail, absorbed: MemberDetail) 
 def _describe_former_identifiers(kept: MemberDetail, absorbed: MemberDetail) -> Iterator[MergeEffect]:
     number = absorbed.membership.number if absorbed.membership else ""
     if number and name_key(kept.name) != name_key(absorbed.name):
-        title, detail = _("The former name and no. {number}", number=number), _("still find this record")
+        title = _("The former name and no. {number}", number=number)
+        detail = _("still find this record")
     elif number:
-        title, detail = _("No. {number}", number=number), _("still finds this record")
+        title = _("No. {number}", number=number)
+        detail = _("still finds this record")
     else:
         return
     yield MergeEffect(icon="search", title=title, detail=detail)

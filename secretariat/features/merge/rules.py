@@ -69,10 +69,8 @@ def is_same_person(contact: ContactIdentity, other: ContactIdentity) -> bool:
 
     Colleagues who share an address such as « accueil@ » remain distinct.
     """
-    firsts, lasts = (
-        (name_key(contact.first_name), name_key(other.first_name)),
-        (name_key(contact.last_name), name_key(other.last_name)),
-    )
+    firsts = (name_key(contact.first_name), name_key(other.first_name))
+    lasts = (name_key(contact.last_name), name_key(other.last_name))
     if firsts[0] + lasts[0] and firsts[0] + lasts[0] in (firsts[1] + lasts[1], lasts[1] + firsts[1]):
         return True
     if not contact.email or contact.email.lower() != other.email.lower():

@@ -75,7 +75,9 @@ class MergeService(BaseService):
         record.
         """
         with self._store.write(N_("Records merged")) as unit:
-            session, today, ids = unit.session, self._today(unit), (command.kept_id, command.absorbed_id)
+            session = unit.session
+            today = self._today(unit)
+            ids = (command.kept_id, command.absorbed_id)
             session.execute(select(Party.id).where(Party.id.in_(ids)).order_by(Party.id).with_for_update())
             kept, absorbed = queries.load_mergeable_pair(session, *ids, today)
             for id_, version in zip(ids, command.versions, strict=True):
@@ -176,7 +178,8 @@ class MergeService(BaseService):
             firm = add_person_as_contact(unit, person, command)
             unit.label(N_("{person} added to {name}"), person=person.name, name=firm.name)
             if command.resigns:
-                membership, reason = load_latest_membership(unit, person.id), _("Contact of {name}", name=firm.name)
+                membership = load_latest_membership(unit, person.id)
+                reason = _("Contact of {name}", name=firm.name)
                 change_membership_state(
                     unit, membership, State.RESIGNED, command.since, "", reason, today=self._today(unit)
                 )

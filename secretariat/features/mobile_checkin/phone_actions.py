@@ -146,7 +146,9 @@ class PhoneActionHandler:
     """
 
     def __init__(self, app: Application, detail: EventDetail) -> None:
-        self._app, self._event_id, self.detail = app, detail.row.id, detail
+        self._app = app
+        self._event_id = detail.row.id
+        self.detail = detail
         self._results: dict[str, PhoneActionResult] = {}
         self.promoted: list[PromotedParticipant] = []
 
@@ -229,7 +231,8 @@ class PhoneActionHandler:
         )
         if bearer is None:
             raise CodeRejectedError(UNKNOWN_CODE_MESSAGE)
-        ids, is_one_person = bearer.registration_ids, len(bearer.people) == 1
+        ids = bearer.registration_ids
+        is_one_person = len(bearer.people) == 1
         try:
             if len(ids) == 1:
                 result = self._check_in(ids[0], arrived_at)

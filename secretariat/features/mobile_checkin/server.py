@@ -31,7 +31,8 @@ if TYPE_CHECKING:
 PORT = 8642
 """Preferred port. It is fixed because a phone's browser keeps unsent actions per address."""
 MAX_PHONES = 40
-_GRACE_PERIOD, _MAX_DURATION = timedelta(hours=1), timedelta(hours=16)
+_GRACE_PERIOD = timedelta(hours=1)
+_MAX_DURATION = timedelta(hours=16)
 
 
 class CheckInUnavailableError(UserError):
@@ -59,7 +60,8 @@ class MobileCheckInServer:
     """
 
     def __init__(self, app: Application, event_id: int, host: str, *, port: int = PORT) -> None:
-        detail, now = app.events.detail(event_id), app.clock.now()
+        detail = app.events.detail(event_id)
+        now = app.clock.now()
         if not app.store.can_write(Permission.SECRETARIAT):
             raise CheckInUnavailableError(N_("Nobody can be checked in, because the association’s file is read-only."))
         if detail.row.state is EventState.CANCELLED:
@@ -68,10 +70,14 @@ class MobileCheckInServer:
             )
         self.opened_at = now
         self.closes_at = min(max(detail.row.ends_at, now) + _GRACE_PERIOD, now + _MAX_DURATION)
-        self._app, self._event_id, self._handler = app, event_id, PhoneActionHandler(app, detail)
+        self._app = app
+        self._event_id = event_id
+        self._handler = PhoneActionHandler(app, detail)
         self._phones: dict[str, ConnectedPhone] = {}
         self._attendee_list: dict[str, Any] = {}
-        self._revision, self._is_stale, self._read_at = 0, True, now
+        self._revision = 0
+        self._is_stale = True
+        self._read_at = now
         # one request at a time, so that a resent action waits for its first result
         self._lock = threading.Lock()
         self._server = WebServer(
@@ -153,10 +159,12 @@ class MobileCheckInServer:
         # a half-day can end with no data change
         minute = self._app.clock.now().replace(second=0, microsecond=0)
         if self._is_stale or not self._attendee_list or minute != self._read_at:
-            self._is_stale, self._read_at = False, minute
+            self._is_stale = False
+            self._read_at = minute
             self._handler.detail = self._app.events.detail(self._event_id)
             attendee_list = build_attendee_list(
                 self._handler.detail, self._app.attendance.find_pending_check_ins(self._event_id)
             )
             if attendee_list != self._attendee_list:
-                self._attendee_list, self._revision = attendee_list, self._revision + 1
+                self._attendee_list = attendee_list
+                self._revision = self._revision + 1

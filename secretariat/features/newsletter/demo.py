@@ -47,10 +47,12 @@ def send_last_newsletter(app: Application, today: date) -> None:
 
     This week's issue starts from its content.
     """
-    week, store = monday_of_week(today) - timedelta(weeks=1), app.store
+    week = monday_of_week(today) - timedelta(weeks=1)
+    store = app.store
     day = previous_working_day(week + timedelta(days=4), app.association.detail().territory.value)
     friday = datetime.combine(day, time(10, 4), app.zone)
-    original_clock, store.clock = store.clock, FixedClock(friday)
+    original_clock = store.clock
+    store.clock = FixedClock(friday)
     try:
         due = compute_next_assembly_date(today) - timedelta(days=2)
         greeting = _GREETING.format(day=format_day_month(due))

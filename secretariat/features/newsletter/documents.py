@@ -136,7 +136,8 @@ class NewsletterLetters(LetterCorrespondence):
     def _render_block(self, block: BlockRow, addressee: Addressee, values: Mapping[str, Any]) -> Iterator[LetterPart]:
         """Yield the letter parts of one block for one reader, or nothing if the block would be empty."""
         items: list[NewsItem] = []
-        title, code = _(block.kind.label), ""
+        title = _(block.kind.label)
+        code = ""
         match block.kind:
             case BlockKind.PROGRAMME:
                 items = [

@@ -261,7 +261,8 @@ def find_current_issue_week(session: Session, today: date) -> date:
     This is the current week, unless its issue is sent or skipped and the next issue has been started.
     """
     week = monday_of_week(today)
-    following, present = week + timedelta(weeks=1), find_issue(session, week)
+    following = week + timedelta(weeks=1)
+    present = find_issue(session, week)
     is_over = present is not None and (
         present.is_skipped or find_issue_mailing(session, Issue.id == present.id) is not None
     )
@@ -325,7 +326,8 @@ def load_block_rows(
 
 def _find_active_editors(session: Session, ids: Collection[int], workstation: str, now: datetime) -> dict[int, str]:
     """Return who changed each block on another workstation in the last five minutes, by block id."""
-    entry, change = journal_entry.c, journal_change.c
+    entry = journal_entry.c
+    change = journal_change.c
     recent = (
         select(change.first_id, entry.actor)
         .join(journal_change, change.entry_id == entry.id)

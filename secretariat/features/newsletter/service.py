@@ -66,7 +66,8 @@ class NewsletterLettersActions(LetterServiceBase):
     def letters(self, week: date | None = None) -> NewsletterLetters:
         """Load the personalised letters of a week's issue, by default the current one, in one read unit."""
         with self._store.read() as unit:
-            session, on = unit.session, self._today(unit)
+            session = unit.session
+            on = self._today(unit)
             week = monday_of_week(week) if week else queries.find_current_issue_week(session, on)
             readers = load_newsletter_audience(session, on)
             issue = queries.load_issue_detail(
@@ -109,7 +110,8 @@ class NewsletterLettersActions(LetterServiceBase):
             return None
         with self._store.write(UNSUBSCRIBED_MESSAGES[purpose]) as unit:
             if is_automatic:
-                unit.workstation, unit.is_undoable = "", False
+                unit.workstation = ""
+                unit.is_undoable = False
             on = min(answer.on or date.max, self._today(unit))
             parties = _find_readers_by_email(unit.session, answer.sender, self._today(unit))
             children = _find_children_copied_to(unit.session, answer.sender)
@@ -228,7 +230,8 @@ class NewsletterService(NewsletterLettersActions):
 
         title, text = fetch_page_text(link)
         with self._store.read() as unit:
-            today, names = self._today(unit), queries.load_domain_names(unit.session).values()
+            today = self._today(unit)
+            names = queries.load_domain_names(unit.session).values()
         return TenderRow(
             id=0,
             title=title,
@@ -351,7 +354,8 @@ def get_or_create_issue(unit: WriteUnit, week: date) -> Issue:
     """Return the stored issue of a week, creating it from the previous issue if it does not exist."""
     issue = queries.find_issue(unit.session, week)
     if issue is None:
-        before, blocks = queries.find_latest_issue(unit.session, week), queries.load_block_rows(unit.session, week)
+        before = queries.find_latest_issue(unit.session, week)
+        blocks = queries.load_block_rows(unit.session, week)
         issue = unit.add(Issue(week=week, left_out=before.left_out if before else []))
         for position, row in enumerate(blocks):
             unit.add(IssueBlock(**IssueBlock.column_values(row), issue_id=issue.id, position=position))
@@ -385,7 +389,8 @@ def on_newsletter_queued(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
         raise IssueChangedError(
             N_("The newsletter’s content has changed in the meantime. Read it again, then send it.")
         )
-    mailing.about_table, mailing.about_id = Issue.__tablename__, issue.id
+    mailing.about_table = Issue.__tablename__
+    mailing.about_id = issue.id
     issue.is_skipped = False
 
 

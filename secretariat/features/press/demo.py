@@ -78,9 +78,12 @@ def create_demo_press(services: Application, profile: DemoProfile, today: date, 
 
     Only the full demo includes key figures and a sent release.
     """
-    press, media = services.service(PressService), _MEDIA[profile.territory is Territory.METROPOLE]
-    sent_on, store = today - timedelta(days=_RELEASE_AGE), services.store
-    original_clock, store.clock = store.clock, FixedClock(datetime.combine(sent_on, time(9, 20), services.zone))
+    press = services.service(PressService)
+    media = _MEDIA[profile.territory is Territory.METROPOLE]
+    sent_on = today - timedelta(days=_RELEASE_AGE)
+    store = services.store
+    original_clock = store.clock
+    store.clock = FixedClock(datetime.combine(sent_on, time(9, 20), services.zone))
     try:
         _save_contacts(press, media, sent_on)
         release_id = _send_release(services, profile, sent_on) if is_full_demo else None

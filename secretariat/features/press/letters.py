@@ -38,11 +38,10 @@ class PressDocumentsService(LetterServiceBase):
         of the last release, else the current user.
         """
         with self._store.read() as unit:
-            session, now = unit.session, self._store.clock.now()
-            association, (current, approved) = (
-                load_association_detail(session),
-                load_press_release_figures(session, now),
-            )
+            session = unit.session
+            now = self._store.clock.now()
+            association = load_association_detail(session)
+            current, approved = load_press_release_figures(session, now)
             is_caledonian = association.territory is Territory.CALEDONIE
             about = (
                 association.tagline and f"{association.tagline.rstrip('.')}.",
@@ -82,18 +81,19 @@ class PressDocumentsService(LetterServiceBase):
         Raises ``NotFoundError``.
         """
         with self._store.read() as unit:
-            session, on, release = unit.session, self._today(unit), self._load_release(unit, release_id)
+            session = unit.session
+            on = self._today(unit)
+            release = self._load_release(unit, release_id)
             people = queries.load_press_contacts(session, on)
             recipients = {
                 contact.id: build_guest_recipient(-contact.id, contact.medium, contact.email, person=contact.name)
                 for contact in people
             }
-            already_sent, letter_addressees = (
-                load_previous_messages(session, RELEASE.name, PressRelease.__tablename__, release_id, on),
-                [],
-            )
+            already_sent = load_previous_messages(session, RELEASE.name, PressRelease.__tablename__, release_id, on)
+            letter_addressees = []
             for contact in people:
-                exclusion, reader = _find_exclusion_reason(contact, release), recipients[contact.id]
+                exclusion = _find_exclusion_reason(contact, release)
+                reader = recipients[contact.id]
                 stale: Reason | None = (N_("no contact for three years"), {}) if contact.is_stale else None
                 recipient = build_addressee(
                     reader, contact.area, find_already_sent_reason(already_sent, reader) or stale

@@ -54,10 +54,8 @@ def load_press_contacts(session: Session, on: date) -> tuple[PressContactRow, ..
 
 def load_releases(session: Session, now: datetime) -> tuple[ReleaseRow, ...]:
     """Load the press releases, newest first, with their delivery and coverage counts."""
-    zone, coverage_counts = (
-        ZoneInfo(load_time_zone(session)),
-        Counter(article.release_id for article in load_coverage(session)),
-    )
+    zone = ZoneInfo(load_time_zone(session))
+    coverage_counts = Counter(article.release_id for article in load_coverage(session))
     reached: dict[int, dict[str, date]] = defaultdict(dict)
     waiting: dict[int, set[str]] = defaultdict(set)
     for row in session.execute(
@@ -117,7 +115,8 @@ def is_release_unwanted(message: PendingMessage) -> bool:
 
 def iter_contacts_as_people(session: Session) -> Iterator[ExternalPerson]:
     """Yield the press contacts for privacy, including deleted ones that the journal still holds."""
-    last, table = load_last_exchanges(session), PressContact.__tablename__
+    last = load_last_exchanges(session)
+    table = PressContact.__tablename__
     for contact in session.scalars(select(PressContact).where(PressContact.name != "")):
         yield ExternalPerson(table, contact.id, contact.name, contact.email, last[contact.id], contact.medium)
     for row_id, (row, deleted_at) in load_deleted_rows(session, PressContact.metadata.tables[table]).items():

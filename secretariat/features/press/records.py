@@ -15,7 +15,8 @@ from secretariat.core.text_normalization import name_key
 
 CONTACT_RETENTION_YEARS = 3
 """Years that a contact is kept after the last exchange (NET-71)."""
-LONGEST_RELEASE, LONGEST_NOTE = 10_000, 300
+LONGEST_RELEASE = 10_000
+LONGEST_NOTE = 300
 _TRACKING = re.compile(r"(utm_|at_|mtm_|pk_|mc_).*|fbclid|gclid|xtor|igshid", re.IGNORECASE)
 _HOST = re.compile(r"[\w-]+(\.[\w-]+)+")
 

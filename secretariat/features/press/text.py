@@ -35,7 +35,8 @@ RELEASE = TemplateType(
     name="press_release", label=N_("Press release"), fields=_FIELDS, placeholders=(RELEASE_PLACEHOLDER,)
 )
 TEMPLATES = (RELEASE,)
-_PARIS, _NOUMEA = "Europe/Paris", "Pacific/Noumea"
+_PARIS = "Europe/Paris"
+_NOUMEA = "Pacific/Noumea"
 
 
 def _get_zone_city(zone: object) -> str:

@@ -129,7 +129,8 @@ class PressReleaseList(ListPage[ReleaseRow]):
         return RecordSummary(row.title, [format_date(row.dated_on)], sections, _build_release_pill(row))
 
     def list_actions(self, row: ReleaseRow) -> list[MenuItem]:
-        preview, edit = (_("Preview the release"), partial(self._preview, row), True), self.get_edit_action(row)
+        preview = (_("Preview the release"), partial(self._preview, row), True)
+        edit = self.get_edit_action(row)
         return [
             (_("Send the release…"), partial(self.context.go_to, SendPressReleaseRoute(row.id)), self.permission),
             *((edit, preview) if format_quote_warning(row) else (preview, edit)),
@@ -273,7 +274,8 @@ class PressContactList(ListPage[PressContactRow]):
 
     def edit(self, row: PressContactRow | None) -> None:
         form = FormWidget(self.context, "press-contact", row)
-        media, areas = [contact.medium for contact in self.rows], [contact.area for contact in self.rows]
+        media = [contact.medium for contact in self.rows]
+        areas = [contact.area for contact in self.rows]
         form.add(
             "medium", _("Outlet or partner"), build_text_picker(media), value=row.medium if row else "", required=True
         )
@@ -361,7 +363,8 @@ class PressCoverageList(ListPage[CoverageRow]):
 
     def list_filters(self) -> list[tuple[str, str, Callable[[CoverageRow], bool]]]:
         def is_of_this_year(row: CoverageRow) -> bool:
-            month, today = self.context.year_start_month, self.context.today()
+            month = self.context.year_start_month
+            today = self.context.today()
             return format_year_containing(row.published_on, month) == format_year_containing(today, month)
 
         return [("year", _("This year"), is_of_this_year)]
@@ -385,7 +388,8 @@ class PressCoverageList(ListPage[CoverageRow]):
         form = FormWidget(self.context, "coverage", row)
         contacts = self._press.contacts.rows
         media = [contact.medium for contact in contacts] + [article.medium for article in self.rows]
-        authors, dispatches = [contact.name for contact in contacts], [article.dispatch for article in self.rows]
+        authors = [contact.name for contact in contacts]
+        dispatches = [article.dispatch for article in self.rows]
         releases = [(None, NOTHING), *((release.id, release.title) for release in self._press.releases.rows)]
         title = form.add_text("title", _("Title"), row.title if row else "", required=True)
         form.add(

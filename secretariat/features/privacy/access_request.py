@@ -92,10 +92,13 @@ class _DossierBuilder:
     """Build readable sections, showing foreign keys as names and enums as labels."""
 
     def __init__(self, scan: PersonalDataScan, facts: Mapping[str, tuple[str, Any]]) -> None:
-        self._scan, self._session, self._facts = scan, scan.session, facts
+        self._scan = scan
+        self._session = scan.session
+        self._facts = facts
         self._person = scan.people[0]
         association = load_association_detail(scan.session)
-        self._zone, self._currency = ZoneInfo(association.time_zone), association.currency
+        self._zone = ZoneInfo(association.time_zone)
+        self._currency = association.currency
         self._row_cache: dict[tuple[str, int], Values] = {}
 
     def build_identity_section(self) -> DossierSection:
@@ -206,7 +209,8 @@ class _DossierBuilder:
         """Return the person's rows, including those in the journal for a deleted person."""
         rows = list(self._scan.rows[spec.name].values())
         if self._person.id < 0 or spec.kind in (Party, MemberPhoto):
-            columns, empty = spec.table.c, dict.fromkeys(spec.table.c.keys())
+            columns = spec.table.c
+            empty = dict.fromkeys(spec.table.c.keys())
             for row in self._scan.deleted_rows[spec.name].values():
                 rows.append(
                     empty | {name: from_journal_value(columns[name], row[name]) for name in row if name in columns}

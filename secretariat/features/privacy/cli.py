@@ -37,7 +37,8 @@ _NOT_WIPED = N_("The traces of the erased data could not be removed. Close the o
 
 def add_commands(commands: Any) -> None:
     """Register the ``privacy`` subcommands."""
-    privacy, person_metavar = add_command_group(commands, "privacy", _("manage personal data")), _("PERSON")
+    privacy = add_command_group(commands, "privacy", _("manage personal data"))
+    person_metavar = _("PERSON")
     person_help = _("a name, an e-mail address, a member number, or # and the id that “privacy people” gives")
 
     def add(name: str, run: Any, help_text: str) -> Any:
@@ -215,7 +216,8 @@ def list_requests(context: CommandContext, arguments: Any, request_id: int = 0) 
     """Print the register of personal data requests, or only ``request_id`` if it is not 0."""
     from secretariat.features.privacy.text import format_request_state
 
-    rows, today = [row for row in context.app.privacy.requests() if request_id in (0, row.id)], context.app.today
+    rows = [row for row in context.app.privacy.requests() if request_id in (0, row.id)]
+    today = context.app.today
     if arguments.json:
         echo_json_rows(rows, _REQUEST_JSON_KEYS)
         return

@@ -14,16 +14,15 @@ from secretariat.hookspecs.dashboard import (
     Urgency,
 )
 
-_URGENT_DAYS, _SOON_DAYS = 3, 10
+_URGENT_DAYS = 3
+_SOON_DAYS = 10
 
 
 def iter_privacy_todos(reminders: PrivacyReminders, today: date) -> Iterator[TodoItem]:
     """Yield a to-do item for each open personal data request, and one if retention periods have expired."""
     for request in reminders.requests:
-        days_left, day = (
-            (request.due_on - today).days,
-            locale_formatting.format_short_day_month(request.due_on, today),
-        )
+        days_left = (request.due_on - today).days
+        day = locale_formatting.format_short_day_month(request.due_on, today)
         yield TodoItem(
             key=f"data-request:{request.id}",
             icon="lock",

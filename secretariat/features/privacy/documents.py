@@ -18,7 +18,10 @@ from secretariat.pdf.styles import TEXT_WIDTH
 from secretariat.pdf.table_layout import PdfColumn, fit_column_widths
 
 _MAX_COLUMNS = 5
-_MIN_COLUMN_WIDTH, _MAX_COLUMN_WIDTH, _LINE_WIDTH = 12, 48, 105  # characters
+# characters
+_MIN_COLUMN_WIDTH = 12
+_MAX_COLUMN_WIDTH = 48
+_LINE_WIDTH = 105
 
 
 def format_dossier_title(dossier: PersonalDataDossier) -> str:
@@ -69,7 +72,8 @@ def build_dossier_json(dossier: PersonalDataDossier, stationery: Stationery) -> 
 
 def _build_table(part: DossierSection) -> sectioned_summary.SummarySection:
     """Build a section's table, merging the columns that do not fit the page into the last one."""
-    titles, rows = part.titles, [tuple(row) for row in part.rows]
+    titles = part.titles
+    rows = [tuple(row) for row in part.rows]
     if len(titles) > _MAX_COLUMNS:
         last = _MAX_COLUMNS - 1
         rows = [(*row[:last], "\n".join(part.format_cells(row, last))) for row in rows]

@@ -74,7 +74,9 @@ class RowAnonymizer:
     """
 
     def __init__(self, unit: WriteUnit, scan: PersonalDataScan, pseudonyms: Mapping[int, str]) -> None:
-        self.unit, self.scan, self.pseudonyms = unit, scan, pseudonyms
+        self.unit = unit
+        self.scan = scan
+        self.pseudonyms = pseudonyms
         self.changed: defaultdict[str, set[int]] = defaultdict(set)
 
     def anonymize_values(self, spec: PersonalDataSpec, row_id: int, values: Values) -> dict[str, Any]:
@@ -161,7 +163,9 @@ def anonymize_history(eraser: RowAnonymizer, progress: Progress) -> None:
 
 class _JournalAnonymizer:
     def __init__(self, eraser: RowAnonymizer) -> None:
-        self._eraser, self._session, self._scan = eraser, eraser.unit.session, eraser.scan
+        self._eraser = eraser
+        self._session = eraser.unit.session
+        self._scan = eraser.scan
         self._changed = {name: sorted(ids | eraser.scan.owners[name].keys()) for name, ids in eraser.changed.items()}
         # A payer without a record leaves no trace to search for, yet the message of the payment names them.
         self._payers: dict[int | None, DataSubjectRow] = {
@@ -173,7 +177,8 @@ class _JournalAnonymizer:
         self._erased: defaultdict[int, set[str]] = defaultdict(set)
 
     def rewrite_row_changes(self, progress: Progress) -> None:
-        change, last = journal_change.c, 0
+        change = journal_change.c
+        last = 0
         query = select(journal_change).order_by(change.id).limit(_BATCH_SIZE)
         while rows := self._session.execute(query.where(change.id > last)).all():
             progress.update(0, 0, _("Erasing in the history"))
@@ -198,7 +203,8 @@ class _JournalAnonymizer:
                 "message_values": json.loads(row.message_values),
                 "counter": json.loads(row.counter or "null"),
             }
-            related, cleaned = self._related_people.get(row.undoes or row.id, ()), original
+            related = self._related_people.get(row.undoes or row.id, ())
+            cleaned = original
             if contains_trace(self._scan.traces, original, related):
                 cleaned = {name: self._replace_traces(value, related=related) for name, value in original.items()}
             cleaned = cleaned | {
@@ -265,7 +271,8 @@ class _JournalAnonymizer:
         owners = self._owners.get(entry_id, set())
         if len(owners) != 1:
             return dict(cleaned["message_values"])
-        values, erased = self._replace_traces(original, next(iter(owners))), self._erased[entry_id]
+        values = self._replace_traces(original, next(iter(owners)))
+        erased = self._erased[entry_id]
         payer = self._payers.get(next(iter(owners)))
         for name, value in original.items():
             quoted = value.strip("… ") if isinstance(value, str) and values[name] == value else ""
@@ -285,7 +292,8 @@ def remove_rows_and_files(eraser: RowAnonymizer, affected_files: FileMentions, *
 
     Other parties' saved e-mails that name them are deleted too; other documents only ``with_documents``.
     """
-    scan, session = eraser.scan, eraser.unit.session
+    scan = eraser.scan
+    session = eraser.unit.session
     digests = set(affected_files.removed)
     outdated = {
         _detach_file(eraser, get_data_spec(BankStatement), row)
@@ -328,7 +336,9 @@ def _detach_file(eraser: RowAnonymizer, spec: PersonalDataSpec, row: Values) -> 
 
 def _anonymize_message_bodies(eraser: RowAnonymizer, affected_files: FileMentions) -> None:
     """Replace the people's names by their pseudonyms in messages sent to others."""
-    session, spec, packer = eraser.unit.session, get_data_spec(MessageFile), BlobPacker()
+    session = eraser.unit.session
+    spec = get_data_spec(MessageFile)
+    packer = BlobPacker()
     for row in load_rows_by_column(session, spec.table, affected_files.messages, "message_id").values():
         if not row["name"]:
             (content,) = assemble_blobs(session, [row["pieces"]], {})
@@ -340,7 +350,8 @@ def _anonymize_message_bodies(eraser: RowAnonymizer, affected_files: FileMention
 
 def _anonymize_file_names(eraser: RowAnonymizer) -> None:
     """Remove the people's names from the names of the remaining files."""
-    session, traces = eraser.unit.session, eraser.scan.traces
+    session = eraser.unit.session
+    traces = eraser.scan.traces
     named = select(attachment.c.digest, attachment.c.file_name).where(attachment.c.file_name != "")
     for digest, name in session.execute(named).all():
         if (new_name := traces.redact(name, eraser.pseudonyms) or digest) != name:

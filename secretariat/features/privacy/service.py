@@ -40,7 +40,8 @@ def load_privacy_reminders(session: Session, today: date) -> PrivacyReminders:
 
     The number is 0 unless a period had expired by 1 January, so that the reminder comes once a year.
     """
-    new_year, count = date(today.year, 1, 1), 0
+    new_year = date(today.year, 1, 1)
+    count = 0
     if _may_have_expired_people(session, new_year):
         from secretariat.features.privacy.queries.data_subjects import load_data_subjects
 
@@ -184,7 +185,8 @@ class PrivacyService(BaseService):
 
         with self._store.write("") as unit:
             today = self._today(unit)
-            subjects, until = load_selected_subjects(unit.session, person_ids, today), years_after(today, 1)
+            subjects = load_selected_subjects(unit.session, person_ids, today)
+            until = years_after(today, 1)
             if len(subjects) == 1:
                 unit.label(N_("{name} kept until {date}"), name=subjects[0].name, date=format_date(until))
             else:
@@ -212,7 +214,8 @@ class PrivacyService(BaseService):
         """
         message = N_("Request of {name} changed") if command.id else N_("Request of {name} noted")
         with self._store.write(message, name=command.name) as unit:
-            today, future_error = self._today(unit), UserError(N_("This date is in the future."))
+            today = self._today(unit)
+            future_error = UserError(N_("This date is in the future."))
             days = {"received_on": command.received_on, "answered_on": command.answered_on}
             if wrong := {field: future_error for field, day in days.items() if day is not None and day > today}:
                 raise ValidationError(wrong)

@@ -206,7 +206,8 @@ class SaveLabelRules:
     version: int | None = None
 
     def __post_init__(self) -> None:
-        check, seen = FieldValidator(self), set[str]()
+        check = FieldValidator(self)
+        seen = set[str]()
         for rank, (name, weight) in enumerate(self.criteria):
             key = normalize(collapse_spaces(name))
             if key and not (weight and weight > 0):

@@ -16,7 +16,8 @@ from secretariat.hookspecs.dashboard import (
     Urgency,
 )
 
-_AHEAD_DAYS, _URGENT_DAYS = 7, 2
+_AHEAD_DAYS = 7
+_URGENT_DAYS = 2
 _TITLE_BY_STAGE = {
     ProjectStage.RECEIVED: N_("Check the application for “{title}”"),
     ProjectStage.REVIEW: N_("Get the scores for “{title}”"),
@@ -30,9 +31,11 @@ def iter_project_todos(all_projects: Iterable[ProjectRow], today: date) -> Itera
 
     A review appears from a week before its deadline until the call for projects closes.
     """
-    to_notify, to_follow_up = defaultdict(list), []
+    to_notify = defaultdict(list)
+    to_follow_up = []
     for project in all_projects:
-        stage, due_on = project.stage, project.due_on
+        stage = project.stage
+        due_on = project.due_on
         if stage is ProjectStage.TO_NOTIFY and project.current_opinion is not None:
             to_notify[project.current_opinion.meeting_id].append(project)
         elif stage is ProjectStage.FOLLOWED and due_on is not None and due_on <= today and not project.has_news_request:
@@ -70,7 +73,8 @@ def _summarize_titles(titles: Sequence[str]) -> str:
 
 
 def _build_project_todo(project: ProjectRow, title: str, detail: str, due_on: date, today: date) -> TodoItem:
-    days_left, day = (due_on - today).days, locale_formatting.format_short_day_month(due_on, today)
+    days_left = (due_on - today).days
+    day = locale_formatting.format_short_day_month(due_on, today)
     return TodoItem(
         key=f"project:{project.id}",
         urgency=Urgency.TODAY if days_left <= _URGENT_DAYS else Urgency.WEEK,

@@ -121,7 +121,8 @@ class _LabelCommitteeSimulator:
     def freeze_clock(self, day: date, hour: int = 17) -> Iterator[None]:
         """Set the store's clock to the given date and hour within the block."""
         store = self.app.store
-        original_clock, store.clock = store.clock, FixedClock(datetime.combine(day, time(hour), self.app.zone))
+        original_clock = store.clock
+        store.clock = FixedClock(datetime.combine(day, time(hour), self.app.zone))
         try:
             yield
         finally:
@@ -151,7 +152,8 @@ class _LabelCommitteeSimulator:
 
         ``partner`` takes part in the second project.
         """
-        service, meeting_id = self.app.service(ProjectsService), None
+        service = self.app.service(ProjectsService)
+        meeting_id = None
         for rank, sample in enumerate(projects):
             project_id = self.create_project(sample, call, closes_on, partner if rank == 1 else "")
             service.admit(project_id)
@@ -181,7 +183,8 @@ class _LabelCommitteeSimulator:
         self, projects: Sequence[_SampleProject], call: str, held_on: date, closes_on: date, partner: str = ""
     ) -> int:
         """Simulate a meeting that votes on the projects, sign its minutes, and return its id."""
-        app, chair = self.app, self.rapporteurs[0]
+        app = self.app
+        chair = self.rapporteurs[0]
         with self.freeze_clock(previous_working_day(held_on - timedelta(days=22))):
             meeting_id = self.prepare_meeting(projects, call, held_on, closes_on, partner)
         app.meetings.convene(meeting_id, on=held_on - timedelta(days=10))
@@ -233,8 +236,10 @@ def create_demo_projects(app: Application, board: DemoBoard, today: date, *, is_
 
     Only the full demo sends notifications; otherwise last month's opinions remain to be notified.
     """
-    association, body_id = app.association.detail(), board.committees[CommitteeKind.COMMISSION]
-    since, rapporteurs = date(today.year - 3, 9, 1), [board.people[rank] for rank in RAPPORTEUR_SEATS]
+    association = app.association.detail()
+    body_id = board.committees[CommitteeKind.COMMISSION]
+    since = date(today.year - 3, 9, 1)
+    rapporteurs = [board.people[rank] for rank in RAPPORTEUR_SEATS]
     app.association.set_statute(
         SetStatute(
             meeting_kind=MeetingKind.COMMISSION,
@@ -264,7 +269,9 @@ def create_demo_projects(app: Application, board: DemoBoard, today: date, *, is_
     def find_working_date(days: int) -> date:
         return previous_working_day(today + timedelta(days=days), association.territory.value)
 
-    former, last, coming = find_working_date(-345), find_working_date(-26), find_working_date(33)
+    former = find_working_date(-345)
+    last = find_working_date(-26)
+    coming = find_working_date(33)
     if is_full_demo:
         meeting_id = committee.hold_meeting(
             _FORMER, f"Innovation collaborative {former.year}", former, _compute_closing_date(former)

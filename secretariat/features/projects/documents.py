@@ -49,7 +49,8 @@ class Attestation:
 
 def write_attestation(target: Target, attestation: Attestation) -> int:
     """Write the attestation as a PDF and return its page count. Raises ``PdfWriteError``."""
-    head, title = attestation.letterhead, f"{attestation.title} · {attestation.number}"
+    head = attestation.letterhead
+    title = f"{attestation.title} · {attestation.number}"
     strips = [
         *paragraph(attestation.title, size=22.0, pitch=14.0, face=Face.BOLD, mark=TITLE),
         *paragraph(attestation.number, size=14.0, pitch=7.0, face=Face.SEMIBOLD, fill=head.accent),
@@ -57,7 +58,8 @@ def write_attestation(target: Target, attestation: Attestation) -> int:
         *paragraph(attestation.statement, size=11.0, pitch=5.6),
         gap(6.0),
     ]
-    x, wide = MARGIN + _INSET, TEXT_WIDTH - 2 * _INSET
+    x = MARGIN + _INSET
+    wide = TEXT_WIDTH - 2 * _INSET
     for rank, (name, text) in enumerate(attestation.facts):
         size = 11.0 if rank else 16.0
         strips += paragraph(name, x=x, wide=wide, size=8.5, pitch=4.4, fill=INK_SOFT, keeps_with_next=True)
@@ -73,7 +75,8 @@ def write_attestation(target: Target, attestation: Attestation) -> int:
 
 def build_label_attestation(stationery: Stationery, project: ProjectRow) -> Attestation:
     """Build the certificate of a numbered label; it shows neither scores nor reasons."""
-    label, association = project.label, stationery.association
+    label = project.label
+    association = stationery.association
     assert label is not None
     assert label.opinion is not None
     facts = (
@@ -117,7 +120,8 @@ def build_label_attestation(stationery: Stationery, project: ProjectRow) -> Atte
 
 def build_score_document(stationery: Stationery, project: ProjectRow) -> SectionedSummaryContent:
     """Build the committee's document on a project: summary, marks, comments and recusals."""
-    grid, currency = project.grid, stationery.association.currency
+    grid = project.grid
+    currency = stationery.association.currency
     names = [review.name for review in project.reviews] or [_("Rapporteur")] * RAPPORTEUR_COUNT
     mark_sets = [review.marks for review in project.reviews] or [()] * RAPPORTEUR_COUNT
     disputed_indexes = find_disputed_criteria(project.mark_sets)
@@ -243,7 +247,8 @@ class ProjectLeadLetters(LetterCorrespondence):
 
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Add the label certificate to the enclosures, if requested and the label has a number."""
-        files, project = super().build_enclosures(addressee, keys), self.projects[addressee.party_id]
+        files = super().build_enclosures(addressee, keys)
+        project = self.projects[addressee.party_id]
         if ATTESTATION not in keys or project.label is None or not project.label.number:
             return files
         pages = io.BytesIO()

@@ -196,7 +196,8 @@ def load_projects(session: Session, project_id: int | None = None) -> tuple[Proj
         select(FollowUp).where(*filter_by_project(FollowUp.project_id)).order_by(FollowUp.noted_on, FollowUp.id)
     ):
         follow_ups[follow_up.project_id].append(copy_fields(FollowUpRow, follow_up))
-    rules, home_territory = load_label_rules(session), load_territory(session)
+    rules = load_label_rules(session)
+    home_territory = load_territory(session)
 
     def build_row(project: Project, carrier: str) -> ProjectRow:
         held_on = next(

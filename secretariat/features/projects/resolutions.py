@@ -90,7 +90,8 @@ def sync_project_resolution(unit: WriteUnit, project_id: int) -> None:
     current = row.current_opinion
     if current is None or current.state is not ResolutionState.PENDING:
         return
-    examination, vote = unit.get(Examination, current.id), unit.get(Resolution, current.resolution_id)
+    examination = unit.get(Examination, current.id)
+    vote = unit.get(Resolution, current.resolution_id)
     if not current.is_amended:
         examination.opinion = examination.opinion if examination.reasons else row.proposal
         examination.text = vote.text = projects_text.format_opinion_resolution(
@@ -99,5 +100,6 @@ def sync_project_resolution(unit: WriteUnit, project_id: int) -> None:
         vote.title = format_project_agenda_title(row)
         if vote.agenda_item_id is not None:
             item = unit.get(MeetingAgendaItem, vote.agenda_item_id)
-            item.title, item.presenter = vote.title, format_list([review.name for review in row.reviews])
+            item.title = vote.title
+            item.presenter = format_list([review.name for review in row.reviews])
     recuse_conflicted_members(unit, project_id, vote)

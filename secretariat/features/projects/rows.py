@@ -263,7 +263,8 @@ class ProjectRow:
     @property
     def due_on(self) -> date | None:
         """Return the deadline of the project's current stage, or None."""
-        stage, current = self.stage, self.current_opinion
+        stage = self.stage
+        current = self.current_opinion
         if stage is ProjectStage.SCHEDULED and current is not None:
             return current.given_on if self.note is not None or self.days is None else self.days.review_on
         if stage is ProjectStage.FOLLOWED or self.days is None:

@@ -139,11 +139,9 @@ class ProjectsService(LetterServiceBase):
                 _check_reviewer_conflicts(before, conflicts)
             if command.follows_id is not None and load_project(unit, command.follows_id).adjournment:
                 old = unit.get(Project, command.follows_id)
-                old.stop, old.stopped_on, old.stop_reason = (
-                    ProjectStopReason.SUPERSEDED,
-                    self._today(unit),
-                    command.call_title,
-                )
+                old.stop = ProjectStopReason.SUPERSEDED
+                old.stopped_on = self._today(unit)
+                old.stop_reason = command.call_title
             sync_project_resolution(unit, project.id)
             return project.id
 
@@ -229,11 +227,13 @@ class ProjectsService(LetterServiceBase):
             error = UserError(
                 N_("Enter a date between the opinion ({date}) and today."), date=format_date(row.labelled_on)
             )
-            days, today = {"noted_on": command.noted_on, "aid_on": command.aid_on}, self._today(unit)
+            days = {"noted_on": command.noted_on, "aid_on": command.aid_on}
+            today = self._today(unit)
             if errors := {key: error for key, day in days.items() if day and not row.labelled_on <= day <= today}:
                 raise ValidationError(errors)
             check_value_unchanged(command.over, (project.aid, project.aid_on))
-            project.aid, project.aid_on = command.aid, command.aid_on
+            project.aid = command.aid
+            project.aid_on = command.aid_on
             return unit.save(FollowUp, command.follow_up_id, command).id
 
     def remove_follow_up(self, follow_up_id: int, version: int | None = None) -> None:
@@ -260,7 +260,8 @@ class ProjectsService(LetterServiceBase):
                     N_("Choose “Label withdrawn” for a labelled project, and another reason for any other project.")
                 )
                 raise ValidationError({"stop": error})
-            project.stop, project.stop_reason = command.stop, command.reason.strip()
+            project.stop = command.stop
+            project.stop_reason = command.reason.strip()
             project.stopped_on = command.on or self._today(unit)
 
     def resume(self, project_id: int) -> None:
@@ -270,7 +271,9 @@ class ProjectsService(LetterServiceBase):
             unit.label(N_("Project “{title}” resumed"), title=project.title)
             if project.stop is None:
                 raise ProjectStageError(N_("“{title}” has not been stopped."), title=project.title)
-            project.stop, project.stopped_on, project.stop_reason = None, None, ""
+            project.stop = None
+            project.stopped_on = None
+            project.stop_reason = ""
 
     def remove(self, project_id: int, version: int | None = None) -> None:
         """Delete a project entered by mistake. Raises ``ProjectStageError`` if it was put on an agenda."""
@@ -335,7 +338,8 @@ class ProjectsService(LetterServiceBase):
                 raise ProjectStageError(
                     N_("The committee has already voted on “{title}”. Submit another opinion."), title=row.title
                 )
-            meeting, vote = unit.get(Meeting, current.meeting_id), unit.get(Resolution, current.resolution_id)
+            meeting = unit.get(Meeting, current.meeting_id)
+            vote = unit.get(Resolution, current.resolution_id)
             check_meeting_editable(meeting)
             unvoted_states = (ResolutionState.PENDING, ResolutionState.WITHDRAWN)
             is_begun = any(
@@ -363,7 +367,8 @@ class ProjectsService(LetterServiceBase):
                 if row.current_opinion is not None and row.current_opinion.is_voted
                 else _require_awaited_opinion(row)
             )
-            reasons, advice = command.reasons.strip(), command.advice.strip()
+            reasons = command.reasons.strip()
+            advice = command.advice.strip()
             examination = unit.load(Examination, current.id, command.version)
             if current.is_voted:
                 _check_matches_vote(current, command)
@@ -383,7 +388,9 @@ class ProjectsService(LetterServiceBase):
                         )
                 text = projects_text.format_opinion_resolution(row, command.opinion, reasons, advice)
                 examination.text = unit.get(Resolution, examination.resolution_id).text = text
-            examination.opinion, examination.reasons, examination.advice = command.opinion, reasons, advice
+            examination.opinion = command.opinion
+            examination.reasons = reasons
+            examination.advice = advice
             sync_project_resolution(unit, row.id)
 
     def issue_attestations(self, meeting_id: int) -> tuple[str, ...]:
@@ -398,7 +405,8 @@ class ProjectsService(LetterServiceBase):
             unnumbered = [project.label for project in projects if project.label and project.awaits_number(meeting_id)]
             if not unnumbered:
                 raise ProjectStageError(N_("No project of this meeting needs a certificate."))
-            today, numbers = self._today(unit), []
+            today = self._today(unit)
+            numbers = []
             for opinion in sorted(unnumbered, key=lambda label: unit.get(Resolution, label.resolution_id).number):
                 numbers.append(_assign_label_number(unit, opinion, today))
             if len(numbers) == 1:
@@ -473,7 +481,8 @@ class ProjectsService(LetterServiceBase):
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
-            all_projects, seats = load_projects(unit.session), load_meeting_mandates(unit.session, meeting)
+            all_projects = load_projects(unit.session)
+            seats = load_meeting_mandates(unit.session, meeting)
             projects = [
                 project
                 for project in all_projects
@@ -563,9 +572,11 @@ def _seat_members(unit: WriteUnit, meeting: Meeting, members: Sequence[Committee
     seated_ids = {seat.person_id for seat in load_meeting_mandates(unit.session, meeting)} if members else set()
     for member in members:
         if isinstance(member, str):
-            person_id, organisation_id = add_person_by_name(unit, member).id, None
+            person_id = add_person_by_name(unit, member).id
+            organisation_id = None
         else:
-            person_id, organisation_id = unit.get(Party, member.person_id).id, member.organisation_id
+            person_id = unit.get(Party, member.person_id).id
+            organisation_id = member.organisation_id
         if person_id not in seated_ids:
             seated_ids.add(person_id)
             unit.add(
@@ -612,7 +623,8 @@ def _sync_partners(unit: WriteUnit, project: Project, names: tuple[str, ...], *,
             unit.delete(partner)
             is_changed = True
         elif spelt != name and not (partner.party_id or is_settled):
-            partner.name, is_changed = spelt, True
+            partner.name = spelt
+            is_changed = True
     ids_by_name = defaultdict(list)
     query = select(Party.id, Party.name).where(Party.id.in_(select_current_memberships(Membership.party_id)))
     for party_id, name in unit.session.execute(query.where(Party.is_archived.is_(False))) if typed else ():
@@ -627,9 +639,11 @@ def _sync_partners(unit: WriteUnit, project: Project, names: tuple[str, ...], *,
 
 
 def _assign_label_number(unit: WriteUnit, opinion: OpinionRow, today: date) -> str:
-    examination, year = unit.get(Examination, opinion.id), opinion.given_on.year
+    examination = unit.get(Examination, opinion.id)
+    year = opinion.given_on.year
     number = format_label_number(year, unit.take_number(f"label-{year}"))
-    examination.number, examination.issued_on = number, today
+    examination.number = number
+    examination.issued_on = today
     return number
 
 
@@ -724,7 +738,9 @@ def _add_examination(unit: WriteUnit, row: ProjectRow, meeting: Meeting) -> Exam
     examination = Examination(project_id=row.id, resolution_id=vote.id, text=vote.text)
     # reuse the opinion drafted for a vote that never took place
     if row.opinions and not (last := row.opinions[-1]).figures:
-        examination.opinion, examination.reasons, examination.advice = last.opinion, last.reasons, last.advice
+        examination.opinion = last.opinion
+        examination.reasons = last.reasons
+        examination.advice = last.advice
     return unit.add(examination)
 
 

@@ -116,7 +116,8 @@ def parse_opinion_resolution(text: str) -> dict[str, str]:
     for line in text.splitlines():
         title, colon, rest = line.partition(":")
         if colon and title.strip() in titles:
-            lines, line = sections[titles[title.strip()]], rest.strip()
+            lines = sections[titles[title.strip()]]
+            line = rest.strip()
         lines.append(line)
     return {key: "\n".join(section_lines).strip() for key, section_lines in sections.items()}
 
@@ -146,7 +147,8 @@ def format_opinion_vote(opinion: OpinionRow) -> str:
 
 def format_project_state(project: ProjectRow) -> str:
     """Return a short label for a project's current state."""
-    stage, current = project.stage, project.current_opinion
+    stage = project.stage
+    current = project.current_opinion
     if project.stop is not None:
         return _(project.stop.label)
     if stage is ProjectStage.TO_NOTIFY and current is not None and current.is_written:

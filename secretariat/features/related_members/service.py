@@ -80,9 +80,12 @@ def load_related_voters(session: Session, meeting: Meeting, now: datetime, today
 
     For a closed assembly, the attendance at its closing is used.
     """
-    detail, thresholds = load_live_meeting_detail(session, meeting, now=now, today=today), load_report_limits(session)
-    moment, is_in_room = detail.snapshot(), detail.opened_at is not None
-    voters, parties = moment.electors, {party.id: party for party in session.scalars(select(Party))}
+    detail = load_live_meeting_detail(session, meeting, now=now, today=today)
+    thresholds = load_report_limits(session)
+    moment = detail.snapshot()
+    is_in_room = detail.opened_at is not None
+    voters = moment.electors
+    parties = {party.id: party for party in session.scalars(select(Party))}
     if is_in_room:
         holder_by_voter = {voter_id: voter_id for voter_id in moment.present} | dict(moment.represented)
     else:
@@ -194,7 +197,8 @@ def _iter_record_facts(parties: dict[int, Party], voters: Collection[int]) -> It
         while head.parent_id is not None and head.parent_id not in visited:
             head = parties[head.parent_id]
             visited.add(head.id)
-        sponsor, domain = str(party.extra.get("sponsor") or ""), get_private_domain(party.email)
+        sponsor = str(party.extra.get("sponsor") or "")
+        domain = get_private_domain(party.email)
         street = " ".join(filter(None, (party.street, party.postcode, party.city)))
         yield from (
             (

@@ -134,7 +134,8 @@ def _build_groups_chapter(findings: RelatedVotersReport) -> FindingsChapter:
 
 
 def _build_admissions_chapter(findings: RelatedVotersReport) -> FindingsChapter:
-    count, statutes = len(findings.newcomers), findings.statutes
+    count = len(findings.newcomers)
+    statutes = findings.statutes
     text = ngettext(
         "{count} voter of {voters} ({share}) was admitted in the {days} days before the assembly.",
         "{count} voters of {voters} ({share}) were admitted in the {days} days before the assembly.",
@@ -185,7 +186,8 @@ def _build_admissions_chapter(findings: RelatedVotersReport) -> FindingsChapter:
 
 
 def _build_proxies_chapter(findings: RelatedVotersReport) -> FindingsChapter:
-    statutes, threshold = findings.statutes, findings.limits.proxies
+    statutes = findings.statutes
+    threshold = findings.limits.proxies
     points = tuple(
         FindingText(
             text=ngettext(

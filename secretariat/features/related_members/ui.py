@@ -46,9 +46,11 @@ class RelatedVotersDialog(ModalDialog):
             related_members_text.get_report_disclaimer(),
             size=QSize(860, 660),
         )
-        self._page, self._meeting_id = page, meeting_id
+        self._page = page
+        self._meeting_id = meeting_id
         self.findings: RelatedVotersReport | None = None
-        self.basis, self._chapters = label("", "medium", wrap=True), column(spacing=10)
+        self.basis = label("", "medium", wrap=True)
+        self._chapters = column(spacing=10)
         content = Panel("surface", margins=(0, 0, 8, 0), spacing=10)
         content.add(self.basis, self._chapters, None)
         self.scrolled = with_accessible_name(ScrollColumn(content), related_members_text.get_report_title())
@@ -75,11 +77,9 @@ class RelatedVotersDialog(ModalDialog):
 
     def print_page(self) -> None:
         """Open a print preview of the report on related voters, and close the dialog."""
-        service, meeting_id, title = (
-            self._page.context.opened.service(RelatedMembersService),
-            self._meeting_id,
-            related_members_text.get_report_title(),
-        )
+        service = self._page.context.opened.service(RelatedMembersService)
+        meeting_id = self._meeting_id
+        title = related_members_text.get_report_title()
         preview_print(
             self._page.context,
             self._page,
@@ -95,7 +95,8 @@ class RelatedVotersDialog(ModalDialog):
         """Open a form to change the thresholds from which a finding is flagged."""
         if self.findings is None:
             return
-        form, limits = FormWidget(), self.findings.limits
+        form = FormWidget()
+        limits = self.findings.limits
         for key, text in (
             ("group_percent", _("Share of votes of a group (%)")),
             ("proxies", _("Proxies held by one person")),

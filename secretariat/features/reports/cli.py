@@ -174,7 +174,8 @@ def _echo_figure_lines(detail: ReportDetail, key: str, *, as_json: bool) -> None
     from secretariat.features.reports.text import convert_figure_value, format_line_contribution
 
     report: AnnualReport = detail.today
-    lines, unit = detail.lines[key], get_indicator(key).line_unit
+    lines = detail.lines[key]
+    unit = get_indicator(key).line_unit
     if as_json:
         echo_json(
             [

@@ -30,7 +30,8 @@ _TABLE_SECTIONS = (
     (N_("The activity"), (ReportCard.AUDIENCE, ReportCard.NETWORK, ReportCard.BODIES)),
     (N_("The finances"), (ReportCard.MONEY,)),
 )
-_MAX_ROWS_IN_ONE_TABLE, _MAX_UNBROKEN_ROWS = 12, 15
+_MAX_ROWS_IN_ONE_TABLE = 12
+_MAX_UNBROKEN_ROWS = 15
 _WORKING_FIGURES = frozenset(
     "first_members balance up_to_date jobs_known presence full_time label_rate resolutions called collection "  # noqa: SIM905
     "funding budget".split()

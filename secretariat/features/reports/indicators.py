@@ -11,7 +11,9 @@ from secretariat.core.registry import get_features
 from secretariat.features.reports.hookspecs import REPORT_FIGURES
 from secretariat.features.reports.rules import FigureUnit, Indicator, ReportCard
 
-_MEMBERS, _JOBS, _CAME = N_("Members"), N_("Jobs represented"), N_("Participations")
+_MEMBERS = N_("Members")
+_JOBS = N_("Jobs represented")
+_CAME = N_("Participations")
 _MEMBER = N_(
     "Member: admitted, and neither departed nor suspended at the end of the period, whether or not their dues are paid."
 )

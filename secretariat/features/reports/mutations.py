@@ -59,7 +59,8 @@ def load_version_texts(unit: WriteUnit, version: ReportVersion) -> dict[ReportCa
 def store_chapters(unit: WriteUnit, version: ReportVersion) -> list[ReportChapter]:
     """Return a draft's chapters in order, after adding the standard ones that are not stored yet."""
     records = chapters.load_chapter_records(unit.session, version)
-    stored_keys, position = {record.key for record in records}, max((row.position for row in records), default=0)
+    stored_keys = {record.key for record in records}
+    position = max((row.position for row in records), default=0)
     missing_keys = [key for key in chapters.list_chapter_sources() if key not in stored_keys]
     return records + [
         unit.add(ReportChapter(report_id=version.id, key=key, position=rank))
@@ -137,7 +138,9 @@ def freeze(unit: WriteUnit, version: ReportVersion, compared_year: int | None = 
     )
     records = {record.key: record for record in store_chapters(unit, version)}
     for chapter in chapters.load_chapters(unit.session, unit.now, version, report.span):
-        records[chapter.key].frozen_title, records[chapter.key].frozen_listing = chapter.default_title, chapter.listing
-    version.frozen_at, version.compared_year = unit.now, report.compared_year
+        records[chapter.key].frozen_title = chapter.default_title
+        records[chapter.key].frozen_listing = chapter.listing
+    version.frozen_at = unit.now
+    version.compared_year = report.compared_year
     version.first_on, version.last_on = report.span
     unit.session.flush()

@@ -10,7 +10,9 @@ from typing import NamedTuple
 from secretariat.core.i18n import N_, TextChoices
 
 LONGEST_SENTENCE = 600
-PRESIDENT_CHAPTER, FIGURES_CHAPTER, OWN_CHAPTER_PREFIX = "president", "figures", "own:"
+PRESIDENT_CHAPTER = "president"
+FIGURES_CHAPTER = "figures"
+OWN_CHAPTER_PREFIX = "own:"
 FINANCIAL_TOTALS = frozenset({"income", "expenses", "result"})
 """Keys of the figures quoted from the financial report, which versions frozen before it existed do not have."""
 FULL_TIME_HOURS = 1607

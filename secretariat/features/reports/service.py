@@ -55,10 +55,8 @@ def compute_current_headlines(session: Session, now: datetime) -> dict[str, int]
     """Compute the headline figures of the current year up to today, by key."""
     today = draft_and_frozen_reports.to_association_date(session, now)
     year = draft_and_frozen_reports.find_association_year(session, today)
-    span, year_versions = (
-        draft_and_frozen_reports.load_elapsed_span(session, year, today),
-        draft_and_frozen_reports.load_report_versions(session, year),
-    )
+    span = draft_and_frozen_reports.load_elapsed_span(session, year, today)
+    year_versions = draft_and_frozen_reports.load_report_versions(session, year)
     context = ReportContext(session, now, counts_managers=bool(year_versions and year_versions[-1].counts_managers))
     sources = (count_members, count_events)
     values = {figure.key: figure.value for source in sources for figure in source(context, span)}
@@ -90,7 +88,8 @@ def _load_chapters(session: Session, now: datetime, report: AnnualReport) -> tup
 def _build_document(session: Session, now: datetime, report: AnnualReport) -> AnnualReportDocument:
     from secretariat.features.reports.documents import build_report_document
 
-    detail, logo = association.load_association_detail(session), association.load_logo(session)
+    detail = association.load_association_detail(session)
+    logo = association.load_logo(session)
     return build_report_document(report, _load_chapters(session, now, report), detail, logo)
 
 
@@ -159,10 +158,8 @@ class ReportsService(BaseService):
         Raises ``ReportFrozenError``, or ``StaleRecordError`` if a colleague changed the chapter.
         """
         with self._store.write(N_("Report of {year} edited"), year=self._format_year(command.year)) as unit:
-            record, typed = (
-                mutations.require_draft_chapter(unit, command.year, command.key),
-                (command.title, command.text),
-            )
+            record = mutations.require_draft_chapter(unit, command.year, command.key)
+            typed = (command.title, command.text)
             if command.over is not None and (record.title, record.text) not in (command.over, typed):
                 raise StaleRecordError(N_("Somebody else has changed this chapter."))
             record.title, record.text = typed
@@ -263,11 +260,9 @@ class ReportsService(BaseService):
         with self._store.write(
             N_("Report of {year} frozen and attached to the assembly"), year=self._format_year(year)
         ) as unit:
-            session, meeting, version = (
-                unit.session,
-                unit.get(Meeting, meeting_id),
-                mutations.get_or_create_report_version(unit, year),
-            )
+            session = unit.session
+            meeting = unit.get(Meeting, meeting_id)
+            version = mutations.get_or_create_report_version(unit, year)
             if (
                 meeting.kind not in draft_and_frozen_reports.REPORT_MEETING_KINDS
                 or meeting.state in ENDED_MEETING_STATES
@@ -293,7 +288,8 @@ class ReportsService(BaseService):
                 mutations.freeze(unit, version, compared_year)
             for other in session.scalars(select(ReportVersion).where(ReportVersion.meeting_id == meeting.id)).all():
                 other.meeting_id = None
-            version.meeting_id, version.assembly_on = meeting.id, meeting.held_on
+            version.meeting_id = meeting.id
+            version.assembly_on = meeting.held_on
             report = draft_and_frozen_reports.load_frozen_report(session, version)
             if not (report.figures or any(row.is_written for row in _load_chapters(session, unit.now, report))):
                 raise UserError(NO_FIGURES, year=report.label)
@@ -305,11 +301,9 @@ class ReportsService(BaseService):
             digest = store_attachment(
                 session, pdf, file_name=format_report_file_name(report), media_type="application/pdf"
             )
-            document.digest, document.file_name, document.state = (
-                digest,
-                format_report_file_name(report),
-                DocumentState.ATTACHED,
-            )
+            document.digest = digest
+            document.file_name = format_report_file_name(report)
+            document.state = DocumentState.ATTACHED
             unit.add(document)
 
     def start_new_version(self, year: int) -> int:

@@ -219,7 +219,8 @@ def format_figure_change(figure: IndicatorFigure) -> str:
 
 def format_figure_basis(report: AnnualReport, figure: IndicatorFigure) -> str:
     """Describe the base that a figure is computed on: « 155 sur 178 », « 15 événements »."""
-    family, secondary = figure.key.partition(":")[0], figure.aside or 0
+    family = figure.key.partition(":")[0]
+    secondary = figure.aside or 0
     if figure.unit is FigureUnit.RATE and figure.whole:
         return format_line_contribution(
             FigureSourceLine("", amount=figure.value, whole=figure.whole), figure.indicator.of_lines, report.currency
@@ -362,7 +363,8 @@ def _format_members(count: int) -> str:
 
 
 def _describe_event_kinds(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
-    up, down = max(figures, key=_compute_gain), min(figures, key=_compute_gain)
+    up = max(figures, key=_compute_gain)
+    down = min(figures, key=_compute_gain)
     parts = []
     if _compute_gain(up) > 0:
         parts.append(
@@ -439,7 +441,8 @@ def _describe_absent_members(report: AnnualReport, figures: Sequence[IndicatorFi
 
 def _describe_membership(report: AnnualReport, _figures: Sequence[IndicatorFigure]) -> str:
     """Describe members and jobs: « En 2026, le réseau a réuni 184 adhérents… Ils emploient… »."""
-    members, jobs = report.get("members"), report.get("jobs")
+    members = report.get("members")
+    jobs = report.get("jobs")
     assert members is not None
     text = translate_for_report(
         report,
@@ -498,7 +501,8 @@ def _describe_volunteering(report: AnnualReport, _figures: Sequence[IndicatorFig
 
 
 def _describe_committees(report: AnnualReport, _figures: Sequence[IndicatorFigure]) -> str:
-    meeting_count, adopted = report.value("sittings"), report.value("resolutions")
+    meeting_count = report.value("sittings")
+    adopted = report.value("resolutions")
     text = ngettext("The committees held {count} meeting", "The committees held {count} meetings", meeting_count)
     if adopted:
         text += " " + ngettext("and adopted {count} resolution", "and adopted {count} resolutions", adopted)

@@ -60,13 +60,14 @@ def get_unit_symbol(unit: FigureUnit, currency: str) -> str:
 
 
 def _build_card_worksheet(report: AnnualReport, card: ReportCard) -> WorksheetData:
-    figures, secondary_title = report.get_card_figures(card), reports_text.format_secondary_title(card).capitalize()
+    figures = report.get_card_figures(card)
+    secondary_title = reports_text.format_secondary_title(card).capitalize()
     secondary_values: list[Value] = [figure.aside for figure in figures]
     if card in SHARE_CARDS:
-        secondary_title, secondary_values = (
-            f"{secondary_title} (%)",
-            [Decimal(per_mille) / 10 for per_mille in compute_per_mille_shares([figure.value for figure in figures])],
-        )
+        secondary_title = f"{secondary_title} (%)"
+        secondary_values = [
+            Decimal(per_mille) / 10 for per_mille in compute_per_mille_shares([figure.value for figure in figures])
+        ]
     headers = ["", report.label, report.compared_label, _("Change (%)"), _("Unit"), secondary_title, _("Definition")]
     rows = [
         [*_build_cells(report, figure), secondary, reports_text.format_figure_definition(report, figure)]
@@ -82,7 +83,8 @@ def _build_card_worksheet(report: AnnualReport, card: ReportCard) -> WorksheetDa
 
 
 def _build_cells(report: AnnualReport, figure: IndicatorFigure) -> list[Value]:
-    unit, currency = figure.unit, report.currency
+    unit = figure.unit
+    currency = report.currency
     return [
         reports_text.format_figure_label(report, figure),
         reports_text.convert_figure_value(figure.value, figure.whole, unit, currency),

@@ -57,7 +57,8 @@ def search(context: CommandContext, arguments: Any) -> None:
     elif message := format_search_changes(text, results.corrected_text, results.ignored_words):
         echo(message)
     for section in results.sections:
-        heading, shown_count = _(section.group.label), len(section.results)
+        heading = _(section.group.label)
+        shown_count = len(section.results)
         is_complete = shown_count == section.count
         echo(
             heading

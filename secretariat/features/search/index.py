@@ -28,7 +28,9 @@ class NameSubstringIndex:
     def __init__(self) -> None:
         self._names: dict[int, str] = {}
         self._is_up_to_date = True
-        self._text, self._ends, self._ids = "", list[int](), list[int]()
+        self._text = ""
+        self._ends = list[int]()
+        self._ids = list[int]()
         self._last_search: tuple[str, list[int]] | None = None  # the next search usually adds one letter
 
     def __getitem__(self, id_: int) -> str:
@@ -36,7 +38,8 @@ class NameSubstringIndex:
 
     def add(self, id_: int, name: str) -> None:
         """Store a row's normalised name."""
-        self._names[id_], self._is_up_to_date = name, False
+        self._names[id_] = name
+        self._is_up_to_date = False
 
     def discard(self, id_: int) -> None:
         """Remove a row's name, if it has one."""
@@ -47,15 +50,19 @@ class NameSubstringIndex:
         """Rebuild the concatenated search string if names have changed."""
         if not self._is_up_to_date:
             names = [f"{name} " for name in self._names.values()]
-            self._text, self._ends, self._ids = "".join(names), list(accumulate(map(len, names))), list(self._names)
-            self._is_up_to_date, self._last_search = True, None
+            self._text = "".join(names)
+            self._ends = list(accumulate(map(len, names)))
+            self._ids = list(self._names)
+            self._is_up_to_date = True
+            self._last_search = None
 
     def find_containing(self, substring: str) -> list[int]:
         """Return the row ids of the names that contain a substring."""
         if self._last_search is not None and self._last_search[0] in substring:
             ids = self._last_search[1]
         else:
-            ids, start = [], 0
+            ids = []
+            start = 0
             while (start := self._text.find(substring, start)) >= 0:
                 index = bisect_right(self._ends, start)
                 ids.append(self._ids[index])
@@ -66,7 +73,8 @@ class NameSubstringIndex:
 
 # A word's locations are a bit mask: one bit per group for any column, for titles, and for whole names.
 _BIT = {group: 1 << index for index, group in enumerate(SearchGroup)}
-_TITLE_SHIFT, _WHOLE_SHIFT = len(_BIT), 2 * len(_BIT)
+_TITLE_SHIFT = len(_BIT)
+_WHOLE_SHIFT = 2 * len(_BIT)
 _EVERYWHERE = -1
 _VAGUE_WEIGHT = 0.1
 _MAX_PREFIX_SCAN = 24  # a prefix of more words than this is assumed to occur everywhere
@@ -82,7 +90,8 @@ class SearchVocabulary:
 
     def add(self, group: SearchGroup, wholes: list[str], titles: list[str], others: list[str]) -> None:
         """Record a group's normalised words: whole names or numbers, title words and other words."""
-        masks, bit = self._masks, _BIT[group]
+        masks = self._masks
+        bit = _BIT[group]
         for words, bits in ((wholes, bit << _WHOLE_SHIFT), (titles, bit | bit << _TITLE_SHIFT), (others, bit)):
             for word in set(words):
                 masks[word] = masks.get(word, 0) | bits
@@ -96,7 +105,8 @@ class SearchVocabulary:
     def compute_coverage(self, query: SearchQuery) -> QueryCoverage:
         """Estimate which groups contain the query's terms, as prefixes, inflections or synonyms."""
         prefix_masks = {word.text: self._compute_prefix_mask(word.text) for word in query.typed}
-        with_all, with_any = _EVERYWHERE, 0
+        with_all = _EVERYWHERE
+        with_any = 0
         for term in query.terms:
             term_mask = _EVERYWHERE
             for word in term.words:
@@ -106,7 +116,8 @@ class SearchVocabulary:
                 for other in others:
                     synonym_mask &= self._masks.get(other, 0)
                 term_mask |= synonym_mask
-            with_all, with_any = with_all & term_mask, with_any | term_mask
+            with_all = with_all & term_mask
+            with_any = with_any | term_mask
         whole = self._masks.get(query.concatenated, 0) >> _WHOLE_SHIFT
         with_all |= _EVERYWHERE if query.day else whole
         with_all = with_all & ~_BIT[SearchGroup.PHONES] | (_BIT[SearchGroup.PHONES] if query.phone_digits else 0)
@@ -124,7 +135,8 @@ class SearchVocabulary:
     def _compute_prefix_mask(self, word: str) -> int:
         if len(self._sorted_words) < len(self._masks):
             return _EVERYWHERE
-        mask, index = 0, bisect_left(self._sorted_words, word + " ")
+        mask = 0
+        index = bisect_left(self._sorted_words, word + " ")
         for candidate in self._sorted_words[index : index + _MAX_PREFIX_SCAN]:
             if not candidate.startswith(word):
                 return mask
@@ -164,8 +176,10 @@ _BATCH_SIZE = 400
 _MIN_SUBSTRING_LENGTH = 4  # for matches inside names
 _SUBSTRING_THRESHOLD = 50  # substrings are searched only with fewer results than this
 # The row id encodes the sort order: search rank, then distance of the date, then insertion order.
-_RANK_SHIFT, _DISTANCE_SHIFT = 60, 38
-_PAST, _NO_DAY = 1 << 19, 1 << 21
+_RANK_SHIFT = 60
+_DISTANCE_SHIFT = 38
+_PAST = 1 << 19
+_NO_DAY = 1 << 21
 _FIRST_ARCHIVED_ID = SearchRank.PUT_AWAY << _RANK_SHIFT
 _MAX_ID = (1 << 63) - 1
 _MAX_PARTIAL_TERMS = 5  # of a long question, only the rarest words are combined
@@ -202,9 +216,12 @@ class SearchIndex:
     ) -> None:
         """Replace a source's entries, writing only the differences. ``check_cancelled`` may raise to stop."""
         row_ids = self._ids_by_source.setdefault(source, {})
-        removed_ids, new_rows, before = set(row_ids.values()), dict[SearchEntry, FtsRow](), len(row_ids)
+        removed_ids = set(row_ids.values())
+        new_rows = dict[SearchEntry, FtsRow]()
+        before = len(row_ids)
         # consecutive paragraphs share these values
-        normalize_about, encode_date = lru_cache(512)(_join_tokens), cache(self._encode_date)
+        normalize_about = lru_cache(512)(_join_tokens)
+        encode_date = cache(self._encode_date)
         for entry in entries:
             with self._lock:  # pauses indexing while a search runs
                 if (row_id := row_ids.get(entry)) is not None:
@@ -244,7 +261,8 @@ class SearchIndex:
                 wholes, titles, texts, abouts = (" ".join(column).split() for column in columns)
                 self._vocabulary.add(group, wholes, titles, texts + abouts)
             for entry, row in new_rows.items():
-                row_ids[entry], self._entries[row[0]] = row[0], entry
+                row_ids[entry] = row[0]
+                self._entries[row[0]] = entry
                 if entry.group is SearchGroup.PEOPLE:
                     joined = ("".join(tokenize(name)) for name in (entry.title, *entry.names))
                     self._names.add(row[0], " ".join(joined))
@@ -329,7 +347,8 @@ class SearchIndex:
         self, query: SearchQuery, expressions: FtsExpressionBuilder, group: SearchGroup, limit: int, may_match: bool
     ) -> SearchResultSection:
         table = SearchGroup.PEOPLE if group is SearchGroup.PHONES else group
-        matching, union = f"FROM {table} WHERE {table} MATCH ?", expressions.build_union(group) if may_match else ""
+        matching = f"FROM {table} WHERE {table} MATCH ?"
+        union = expressions.build_union(group) if may_match else ""
         (total,) = self._connection.execute(f"SELECT count(*) {matching}", (union,)).fetchone() if union else (0,)
         best = f"SELECT rowid {matching} AND rowid BETWEEN ? AND ? ORDER BY rowid LIMIT ?"
         qualities: dict[int, MatchQuality] = {}
@@ -382,7 +401,8 @@ def _list_combinations(
 ) -> list[tuple[float, tuple[QueryTerm, ...], bool]]:
     """List (score, terms, whether they must name the entry) for the combinations to try in a group, best first."""
     rarest = sorted(present, key=lambda term: -weights[term])[:_MAX_PARTIAL_TERMS]
-    kept, phrases = [term for term in present if term in rarest], {term for term in weights if term.is_phrase}
+    kept = [term for term in present if term in rarest]
+    phrases = {term for term in weights if term.is_phrase}
     shares = {} if group in _UNTITLED_GROUPS else {True: 1.0}
     if not needs_title:
         shares[False] = _TEXT_SHARE

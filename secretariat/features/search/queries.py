@@ -142,7 +142,8 @@ def _iter_dues_lines(session: Session, party_id: int, today: date) -> Iterator[C
     dues = [due for due in load_member_dues(session, party_id, today) if not due.is_cancelled]
     if owed := [due for due in dues if due.unpaid > 0]:
         amount = format_money(sum((due.unpaid for due in owed), ZERO), load_currency(session))
-        is_late, day = any(due.overdue for due in owed), format_short_day_month(min(due.due_on for due in owed), today)
+        is_late = any(due.overdue for due in owed)
+        day = format_short_day_month(min(due.due_on for due in owed), today)
         when = _("since {day}", day=day) if is_late else _("before {day}", day=day)
         yield CallerBriefingLine("euro", "bad" if is_late else "warn", _("{amount} left to pay", amount=amount), when)
     elif any(due.held for due in dues):

@@ -64,7 +64,8 @@ class SearchResult:
     @cached_property
     def detail(self) -> HighlightedText:
         """Return the result's second line, with the matching text added if neither line shows a match."""
-        entry, query = self.entry, self.query
+        entry = self.entry
+        query = self.query
         default = highlight_matches(entry.detail, query)
         if self.line.marks or default.marks or not entry.title:
             return default
@@ -77,7 +78,8 @@ class SearchResult:
     @property
     def context_sentences(self) -> tuple[HighlightedText, ...]:
         """Return the matching sentence and its neighbours, with matches highlighted."""
-        (parts, index), entry = self._sentences, self.entry
+        parts, index = self._sentences
+        entry = self.entry
         if entry.group is SearchGroup.OCCASIONS:  # show more lines of an agenda or programme
             return tuple(
                 highlight_matches(part[:_MAX_CONTEXT_LENGTH], self.query)

@@ -78,7 +78,9 @@ class FtsExpressionBuilder:
     """Build the FTS5 expressions for one query, omitting those that cannot match."""
 
     def __init__(self, query: SearchQuery, coverage: QueryCoverage) -> None:
-        self._query, self._coverage, self._indexed_words = query, coverage, coverage.words
+        self._query = query
+        self._coverage = coverage
+        self._indexed_words = coverage.words
         self._terms_cache: dict[tuple[_MatchMode, bool], list[str]] = {}
         self._exact_expression = f'whole: "{query.concatenated}"'
 
@@ -91,7 +93,8 @@ class FtsExpressionBuilder:
                 yield quality, expression
 
     def _iter_all_tiers(self, group: SearchGroup) -> Iterator[tuple[MatchQuality, str]]:
-        query, is_name = self._query, group is SearchGroup.PEOPLE
+        query = self._query
+        is_name = group is SearchGroup.PEOPLE
         if group is SearchGroup.PHONES:
             for digits in (query.phone_digits, f"r{query.phone_digits[::-1]}") if query.phone_digits else ():
                 yield MatchQuality.NAMED, f'dial: "{digits}"*'
@@ -117,7 +120,8 @@ class FtsExpressionBuilder:
             yield MatchQuality.SAYS, f"about: {_quote(query.period)}"
 
     def _iter_title_tiers(self, group: SearchGroup) -> Iterator[tuple[MatchQuality, str]]:
-        query, is_name = self._query, group is SearchGroup.PEOPLE
+        query = self._query
+        is_name = group is SearchGroup.PEOPLE
         if group in self._coverage.exact:
             yield MatchQuality.IS, self._exact_expression
         if len(query.typed) > len(query.words):

@@ -88,7 +88,8 @@ class SearchService(BaseService):
         typed = query = parse_search_query(text)
         if (state := self._state) is None or not query.terms:
             return SearchResults(query=query)
-        index, groups = state.index, [search_group for search_group in _GROUPS if group in (None, search_group)]
+        index = state.index
+        groups = [search_group for search_group in _GROUPS if group in (None, search_group)]
         sections = index.search(query, groups, limit)
         if is_forgiving and not sections and (query := correct_typos(typed, index, other_words)) is not typed:
             sections = index.search(query, groups, limit)
@@ -101,7 +102,8 @@ class SearchService(BaseService):
             by_group = {section.group: section for section in sections}
             for score, section in index.search_partly(query, groups, limit, needs_title=bool(sections)):
                 if section.group not in by_group or is_complete(section):
-                    by_group[section.group], scores[section.group] = section, score
+                    by_group[section.group] = section
+                    scores[section.group] = score
             sections = list(by_group.values())
 
         def compute_rank(section: SearchResultSection) -> tuple[object, ...]:
@@ -173,7 +175,8 @@ class SearchService(BaseService):
         with self._update_lock:
             self._current_progress = progress = progress or Progress()
             state = self._invalidate_changed_sources()
-            now, today = self._store.clock.now(), state.stamp[0]
+            now = self._store.clock.now()
+            today = state.stamp[0]
             for done, source in enumerate(SEARCH_SOURCES.enabled(state.features)):
                 if source not in state.tables:
                     self._index_source(state, source, lambda session: source(session, now, today), progress)  # noqa: B023
@@ -190,7 +193,8 @@ class SearchService(BaseService):
     def _invalidate_changed_sources(self) -> _IndexState:
         """Mark sources as outdated if their tables changed since the last call, and return the state."""
         with self._store.read() as unit:
-            stamp, state = (self._today(unit), get_language()), self._state
+            stamp = (self._today(unit), get_language())
+            state = self._state
             features = load_enabled_features(unit.session)
             if state is None or (state.stamp, state.features) != (stamp, features):
                 state = self._state = _IndexState(stamp, features, SearchIndex(stamp[0]))
@@ -202,7 +206,8 @@ class SearchService(BaseService):
                     for source, source_tables in state.tables.items()
                     if source_tables.isdisjoint(changed)
                 }
-                state.entries, state.recent_routes = entries, queries.load_recently_changed_routes(unit.session)
+                state.entries = entries
+                state.recent_routes = queries.load_recently_changed_routes(unit.session)
             return state
 
     def _index_source(
@@ -262,7 +267,8 @@ class SearchService(BaseService):
     def clear_index(self) -> None:
         """Drop the index and the recent records; the next update reloads everything."""
         self.stop()
-        self._state, self._opened = None, []
+        self._state = None
+        self._opened = []
 
     def stop(self) -> None:
         """Cancel any indexing in another thread and wait for it to stop."""

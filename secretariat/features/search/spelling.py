@@ -32,7 +32,8 @@ class _Lexicon:
     """Hold the program's own words, which are few enough to be compared by stem and by sound."""
 
     def __init__(self, words: frozenset[str]) -> None:
-        self._words, longest_first = words, sorted(words, key=lambda word: (-len(word), word))
+        self._words = words
+        longest_first = sorted(words, key=lambda word: (-len(word), word))
         self._line = " " + " ".join(words)
         self._by_stem = {find_stem(word): word for word in longest_first}
         self._by_sound = {spell_by_sound(word): word for word in longest_first}

@@ -90,10 +90,12 @@ def add_task(context: CommandContext, arguments: Any) -> None:
     from secretariat.features.tasks.commands import SaveTask
     from secretariat.features.tasks.rules.task_extraction_from_notes import split_due_date
 
-    app, today = context.app, context.app.today
+    app = context.app
+    today = context.app.today
     text, due_on = split_due_date(arguments.text, today)
     if arguments.due:
-        text, due_on = arguments.text, parse_date(arguments.due, DateTense.COMING, today)
+        text = arguments.text
+        due_on = parse_date(arguments.due, DateTense.COMING, today)
     task_id = app.notes.save_task(
         SaveTask(
             party_id=find_member_id(app, arguments.member) if arguments.member else None,
@@ -128,7 +130,8 @@ def add_note(context: CommandContext, arguments: Any) -> None:
     from secretariat.features.tasks.rules import format_task_preview
     from secretariat.features.tasks.rules.task_extraction_from_notes import extract_tasks
 
-    app, party_id = context.app, find_member_id(context.app, arguments.member)
+    app = context.app
+    party_id = find_member_id(context.app, arguments.member)
     detected_tasks = (
         () if arguments.no_task else extract_tasks(arguments.text, app.today, app.members.member(party_id).name)
     )

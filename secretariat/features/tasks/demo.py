@@ -53,7 +53,8 @@ def create_demo_notes(services: Application, people: Sequence[Any], today: date)
     active = {row.id for row in services.overview.rows(today) if row.state is State.ACTIVE}
     callers = (person for person in people if person.organisation_id in active)
     caller = min(callers, key=lambda person: sort_name(person.organisation))
-    notes, party_id = services.notes, caller.organisation_id
+    notes = services.notes
+    party_id = caller.organisation_id
     notes.pin_note(notes.add_note(AddNote(party_id=party_id, text="Appeler le matin : l’accueil ferme à midi.")))
     task = SaveTask(text=f"Envoyer le plan des stands à {caller.name}", due_on=today + timedelta(days=2))
     notes.add_note(
@@ -70,7 +71,8 @@ def create_demo_notes(services: Application, people: Sequence[Any], today: date)
 
 def create_demo_objectives(services: Application, people: Sequence[Any], today: date) -> None:
     """Create three objectives and their tasks, assigned in turn to ``people``; funded tasks already exist."""
-    notes, assignees = services.notes, cycle(people)
+    notes = services.notes
+    assignees = cycle(people)
     existing_ids = {task.text: task.id for task in notes.tasks()}
     for title, details, tasks in _PLAN:
         for text, term, days, state, progress in tasks:

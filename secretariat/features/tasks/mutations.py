@@ -52,7 +52,8 @@ def flag_tasks_of_deceased(unit: WriteUnit, person_id: int) -> None:
     Covers the person's own tasks and those of their organisations that name them. No task is deleted: money may be owed
     to the heirs, or an answer to the organisation.
     """
-    name, prefix = unit.get(Party, person_id).name, _("To reconsider after the death:")
+    name = unit.get(Party, person_id).name
+    prefix = _("To reconsider after the death:")
     firms = select(Contact.organisation_id).filter_by(person_id=person_id)
     open_tasks = select(Task).where(Task.done_at.is_(None), (Task.party_id == person_id) | Task.party_id.in_(firms))
     for task in unit.session.scalars(open_tasks).all():

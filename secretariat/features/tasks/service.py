@@ -198,10 +198,13 @@ class NotesService(PartyFileActions):
             unit.label(N_("Task recorded") if name in ("", unit.actor) else N_("Task recorded for {name}"), name=name)
             if command.id is None:
                 party_id = None if command.party_id is None else load_writable_party(unit, command.party_id).id
-                old_progress, author = "", unit.actor
+                old_progress = ""
+                author = unit.actor
             else:  # an existing task never changes party
                 old = unit.get(Task, command.id)
-                party_id, old_progress, author = old.party_id, old.progress, old.author
+                party_id = old.party_id
+                old_progress = old.progress
+                author = old.author
             objective = _find_objective(unit, command.objective)
             if objective is None and command.objective:
                 objective = unit.add(Objective(title=command.objective))
@@ -222,7 +225,8 @@ class NotesService(PartyFileActions):
         with self._store.write("") as unit:
             task = unit.get(Task, task_id)
             unit.label(N_("Done: {task}") if done else N_("To do again: {task}"), task=task.text)
-            task.done_at, task.is_dropped = (task.done_at or unit.now) if done else None, False
+            task.done_at = (task.done_at or unit.now) if done else None
+            task.is_dropped = False
 
     def remove_task(self, task_id: int) -> None:
         """Delete a task. Raises ``UserError`` if it does not exist, or if a grant funds it."""

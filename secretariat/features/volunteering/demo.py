@@ -62,7 +62,8 @@ def _iter_event_hours(app: Application, events: Mapping[int, BulkEvent]) -> Iter
         row.id: row.joined_on or date.min for row in app.overview.rows() if row.state is State.ACTIVE
     }
     for event_id, event in events.items():
-        day, (task, count, minutes) = event.details.starts_on, _EVENT_TASKS.get(event.details.kind, ("", 0, 0))
+        day = event.details.starts_on
+        task, count, minutes = _EVENT_TASKS.get(event.details.kind, ("", 0, 0))
         attendees = [
             registration
             for registration in event.registrations

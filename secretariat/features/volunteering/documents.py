@@ -52,7 +52,8 @@ def build_timesheet(
             lines[entry.id, format_short_date(entry.given_on), format_hours_purpose(entry)] += entry.minutes
         else:
             lines[None, format_month_year(entry.given_on), entry.body or entry.event or entry.task] += entry.minutes
-    minutes, person = sum_volunteer_hours(entries).minutes, entries[0].person
+    minutes = sum_volunteer_hours(entries).minutes
+    person = entries[0].person
     firms = dict.fromkeys(entry.organisation for entry in entries if entry.organisation)
     table = SummarySection(
         title=_("Volunteer time"),
@@ -88,7 +89,8 @@ def build_volunteer_certificate(
     entries: Sequence[HoursRow], year: MembershipPeriod, stationery: Stationery
 ) -> SectionedSummaryContent:
     """Build the certificate of one person's volunteer hours for a year, without monetary value."""
-    association, lines = stationery.association, defaultdict[str, int](int)
+    association = stationery.association
+    lines = defaultdict[str, int](int)
     for entry in entries:
         lines[entry.body or entry.event or entry.task] += entry.minutes
     statement = _(
@@ -118,8 +120,10 @@ def build_volunteering_annex(
     year: AnnualVolunteerHours, label: str, periods: Sequence[VolunteerPeriodRow], stationery: Stationery
 ) -> SectionedSummaryContent:
     """Build the annex to the accounts on contributions in kind, without names (ANC 2018-06, NET-51)."""
-    totals, code = sum_volunteer_hours(year.entries), year.currency
-    worth, people = format_money(totals.worth, code), len({entry.person_id for entry in year.entries})
+    totals = sum_volunteer_hours(year.entries)
+    code = year.currency
+    worth = format_money(totals.worth, code)
+    people = len({entry.person_id for entry in year.entries})
     amount = PdfColumn(title=pgettext("hours", "Value of the time"), width=1.8, align=Align.RIGHT)
     purposes = defaultdict(list)
     for entry in year.entries:

@@ -51,8 +51,10 @@ def load_hours_rows(session: Session, year: int) -> tuple[HoursRow, ...]:
 
 def load_hours_between(session: Session, first_on: date, last_on: date) -> tuple[HoursRow, ...]:
     """Load the volunteer hours entries between two inclusive dates with their value, latest first."""
-    rates, currency = load_hourly_rates(session), load_currency(session)
-    person, organisation = alias(Party, "person"), alias(Party, "organisation")
+    rates = load_hourly_rates(session)
+    currency = load_currency(session)
+    person = alias(Party, "person")
+    organisation = alias(Party, "organisation")
     query = (
         select(VolunteerHours, person.name, organisation.name, Committee.name, Event.title)
         .join(person, person.id == VolunteerHours.person_id)
@@ -62,7 +64,9 @@ def load_hours_between(session: Session, first_on: date, last_on: date) -> tuple
         .where(VolunteerHours.given_on.between(first_on, last_on))
         .order_by(VolunteerHours.given_on.desc(), VolunteerHours.id.desc())
     )
-    records, minutes_by_rate, worth = session.execute(query).all(), Counter[VolunteerRate | None](), {}
+    records = session.execute(query).all()
+    minutes_by_rate = Counter[VolunteerRate | None]()
+    worth = {}
     # Group by purpose, like the annex, so that rounding differences stay within each purpose.
     for row, *_names in sorted(
         records, key=lambda record: (record[0].body_id or 0, not record[0].event_id, record[0].id)
@@ -96,7 +100,8 @@ def load_hours_by_member(session: Session, year: int) -> tuple[MemberVolunteerTo
 
 def load_hours_year(session: Session, year: int) -> AnnualVolunteerHours:
     """Load an association year's volunteer hours with the totals per member and the hourly rates."""
-    entries, sums = load_hours_rows(session, year), Counter[int]()
+    entries = load_hours_rows(session, year)
+    sums = Counter[int]()
     for row in entries:
         sums[row.organisation_id or row.person_id] += row.minutes
     names = select(Party.id, Party.name, Party.sort_key).where(Party.id.in_(sums))
@@ -208,7 +213,8 @@ def _iter_meeting_occasions(
             person_id = merged_into[person_id]
         attendees[meeting].append(person_id)
     for meeting, people in attendees.items():
-        on, planned = meeting.held_on, timedelta()
+        on = meeting.held_on
+        planned = timedelta()
         if meeting.starts and meeting.ends:
             planned = compute_end_datetime(on, meeting.starts, meeting.ends) - datetime.combine(on, meeting.starts)
         mandates_by_person = {

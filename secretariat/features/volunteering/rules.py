@@ -11,7 +11,8 @@ from typing import Any, NamedTuple
 from secretariat.core.money import Currency, round_half_up
 from secretariat.features.reports.rules import FULL_TIME_HOURS
 
-DAY_HOURS, STEP_MINUTES = 7, 15
+DAY_HOURS = 7
+STEP_MINUTES = 15
 
 
 class VolunteerRate(NamedTuple):
@@ -77,7 +78,9 @@ def compute_time_value(
 
 def sum_volunteer_hours(lines: Iterable[Any]) -> VolunteerTotal:
     """Sum the ``minutes`` and ``worth`` of entries; those without a value count as unvalued time."""
-    minutes, worth, unvalued = 0, Decimal("0.00"), 0
+    minutes = 0
+    worth = Decimal("0.00")
+    unvalued = 0
     for entry in lines:
         minutes += entry.minutes
         worth += entry.worth or 0

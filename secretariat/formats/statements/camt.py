@@ -23,7 +23,8 @@ from secretariat.formats.statements.statement_types import (
 from secretariat.formats.table_types import UnreadableFileError
 
 _STATEMENTS = frozenset(("Stmt", "Rpt"))
-_OPENING, _CLOSING = ("OPBD", "PRCD"), ("CLBD",)
+_OPENING = ("OPBD", "PRCD")
+_CLOSING = ("CLBD",)
 
 
 def parse_camt(data: bytes, file_name: str) -> Iterator[StatementEvent]:
@@ -43,10 +44,14 @@ def parse_camt(data: bytes, file_name: str) -> Iterator[StatementEvent]:
             if event == "start":
                 open_tags.append(element)
                 if _get_local_name(element) in _STATEMENTS:
-                    number, currency, balances, is_begun = "", "", {}, False
+                    number = ""
+                    currency = ""
+                    balances = {}
+                    is_begun = False
                 continue
             open_tags.pop()
-            name, parent = _get_local_name(element), open_tags[-1] if open_tags else None
+            name = _get_local_name(element)
+            parent = open_tags[-1] if open_tags else None
             if name not in _STATEMENTS and (parent is None or _get_local_name(parent) not in _STATEMENTS):
                 continue
             if name == "Acct":
@@ -111,7 +116,8 @@ def _find_date(element: Element, path: str) -> date | None:
 def _parse_entry(entry: Element, currency: str) -> StatementEvent:
     if _find_text(entry, "Sts").upper() not in ("BOOK", ""):
         return SkippedStatementLine(0)
-    amount, day = _parse_signed_amount(entry), _find_date(entry, "BookgDt") or _find_date(entry, "ValDt")
+    amount = _parse_signed_amount(entry)
+    day = _find_date(entry, "BookgDt") or _find_date(entry, "ValDt")
     if amount is None or day is None:
         return SkippedStatementLine(0, _find_text(entry, "BookgDt" if day is None else "Amt") or "?")
     if currency and _find_currency(entry) not in ("", currency):

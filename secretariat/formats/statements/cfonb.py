@@ -36,14 +36,17 @@ def read(text: str) -> Iterator[StatementEvent]:
             continue
         if line is not None:
             yield _add_complements(line, complements)
-            line, complements = None, []
+            line = None
+            complements = []
         if kind not in ("01", "04", "07"):
             yield SkippedStatementLine(line_number, record.strip())
             continue
         number = record[2:7] + record[11:16] + record[21:32].strip()
-        amount, day = _parse_amount(record), _parse_date(record[34:40])
+        amount = _parse_amount(record)
+        day = _parse_date(record[34:40])
         if kind == "01" or number != open_account:
-            open_account, currency = number, record[16:19].strip()
+            open_account = number
+            currency = record[16:19].strip()
             yield StatementStart(number=number, currency=currency, opening=amount if kind == "01" else None)
         if amount is None or day is None:
             yield SkippedStatementLine(line_number, (record[34:40] if day is None else record[90:104]).strip())
@@ -86,7 +89,8 @@ def _add_complements(line: ParsedTransaction, complements: list[tuple[str, str]]
 
 
 def _parse_amount(record: str) -> int | None:
-    figures, last = record[90:103].strip(), _SIGNED_DIGITS.get(record[103])
+    figures = record[90:103].strip()
+    last = _SIGNED_DIGITS.get(record[103])
     decimals = int(record[19]) if record[19].isdecimal() else 2
     if last is None or not (figures or "0").isdecimal():
         return None

@@ -30,7 +30,9 @@ def read(text: str) -> Iterator[StatementEvent]:
     account_fields: dict[str, str] = {}
     line: dict[str, str] | None = None
     for tag in _TAG.finditer(text):
-        is_end, name, value = tag[1], tag[2].upper(), unescape(tag[3]).strip()
+        is_end = tag[1]
+        name = tag[2].upper()
+        value = unescape(tag[3]).strip()
         if name in ("STMTTRN", "BANKTRANLIST"):
             if line is not None:
                 yield _parse_transaction(line, account_fields.get("CURDEF", ""), text, tag.start())
@@ -56,7 +58,8 @@ def is_whole(text: str) -> bool:
 
 
 def _parse_transaction(fields: dict[str, str], currency: str, text: str, offset: int) -> StatementEvent:
-    posted, amount = fields.get("DTPOSTED", ""), _parse_amount(fields.get("TRNAMT", ""))
+    posted = fields.get("DTPOSTED", "")
+    amount = _parse_amount(fields.get("TRNAMT", ""))
     day = parse_date_cell(posted[:8])
     if day is None or amount is None:
         return SkippedStatementLine(

@@ -14,7 +14,8 @@ _HEADERS = ("Date", "Amount", "Description", "Memo", "Reference")
 def parse_qif_rows(text: str) -> Iterator[Row]:
     """Yield a header row, then one row per QIF record."""
     yield Row(1, _HEADERS)
-    cells, first = [""] * len(_HEADERS), 1
+    cells = [""] * len(_HEADERS)
+    first = 1
     for line_number, line in enumerate(io.StringIO(text), start=1):
         line = line.strip()
         if line[:1] in _FIELDS:
@@ -22,6 +23,7 @@ def parse_qif_rows(text: str) -> Iterator[Row]:
         elif line[:1] in ("^", "!"):
             if any(cells):
                 yield Row(first, tuple(cells))
-            cells, first = [""] * len(_HEADERS), line_number + 1
+            cells = [""] * len(_HEADERS)
+            first = line_number + 1
     if any(cells):
         yield Row(first, tuple(cells))

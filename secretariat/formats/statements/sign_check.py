@@ -37,10 +37,12 @@ def _iter_doubted_accounts(events: Iterable[StatementEvent]) -> Iterator[tuple[s
     """Yield (number, first unmarked lines) of the accounts that have no debit and no balances to prove it."""
     unmarked: dict[str, list[ParsedTransaction]] = {}
     trusted: set[str] = set()
-    number, balance = "", None
+    number = ""
+    balance = None
     for event in events:
         if isinstance(event, StatementStart):
-            number, balance = event.number, event.opening
+            number = event.number
+            balance = event.opening
         elif isinstance(event, StatementEnd) and balance is not None and balance == event.closing:
             trusted.add(number)
         elif isinstance(event, ParsedTransaction):

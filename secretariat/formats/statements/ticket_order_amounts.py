@@ -18,10 +18,8 @@ class OrderAmountColumns(NamedTuple):
 
     def compute_paid(self, tariff: int, cells: Sequence[str]) -> int:
         """Return tariff plus options minus discount, in hundredths; the discount's sign is ignored."""
-        options_total, discount = (
-            sum_amount_columns(self.options, cells) or 0,
-            abs(sum_amount_columns(self.codes, cells) or 0),
-        )
+        options_total = sum_amount_columns(self.options, cells) or 0
+        discount = abs(sum_amount_columns(self.codes, cells) or 0)
         return (
             min(0, tariff - abs(options_total) + discount) if tariff < 0 else max(0, tariff + options_total - discount)
         )

@@ -147,16 +147,16 @@ def _find_excluded_states(
 ) -> frozenset[str]:
     """Return the unknown states whose lines have no balance or that the user chose to exclude."""
     states = dict.fromkeys(state for row in lines if (state := get_cell(row.cells, status)))
-    has_balances, excluded = any(get_cell(row.cells, balance) for row in lines), set()
+    has_balances = any(get_cell(row.cells, balance) for row in lines)
+    excluded = set()
     for state in (
         candidate for candidate in states if len(states) <= _MAX_STATES and bank_keywords.is_booked(candidate) is None
     ):
-        state_rows, subject = (
-            [row for row in lines if get_cell(row.cells, status) == state],
-            f"state {bank_keywords.normalize_bank_status(state)}",
-        )
+        state_rows = [row for row in lines if get_cell(row.cells, status) == state]
+        subject = f"state {bank_keywords.normalize_bank_status(state)}"
         if not has_balances and answers.get(subject) not in ("yes", "no"):
-            yes, no = _("Yes, import the “{state}” lines", state=state), _("No, skip the “{state}” lines", state=state)
+            yes = _("Yes, import the “{state}” lines", state=state)
+            no = _("No, skip the “{state}” lines", state=state)
             raise AmbiguousStatementError(
                 StatementQuestion(subject, (("yes", yes), ("no", no)), _format_sample(state_rows))
             )

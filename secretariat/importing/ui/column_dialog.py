@@ -32,9 +32,12 @@ class ColumnReviewDialog(ModalDialog):
         on_done: Callable[[Any], object] | None = None,
     ) -> None:
         super().__init__(parent, _("Check the columns"), file_name, size=QSize(980, 560))
-        self._context, self._send, self._on_done = context, send, on_done
+        self._context = context
+        self._send = send
+        self._on_done = on_done
         self._has_warned = False
-        self.problem, self.review = ResultStrip("warn"), ColumnReview()
+        self.problem = ResultStrip("warn")
+        self.review = ColumnReview()
         self.review.set_table(*proposal)
         fill_layout(self.body, self.problem, (self.review, 1))
         self.import_button = self.add_form_buttons(

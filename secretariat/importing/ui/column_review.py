@@ -126,7 +126,8 @@ class ValueQuestionList(Panel):
         if tuple(questions) == self._questions:
             return
         answers = {**(restored or {}), **self.answers()}
-        self._questions, self.choosers = tuple(questions), {}
+        self._questions = tuple(questions)
+        self.choosers = {}
         self._list.show_rows([self._build_row(question, answers.get(question.key, "")) for question in questions])
         self._list.setFixedHeight(theme.current().px(_ROW_HEIGHT) * min(len(questions), _VISIBLE_QUESTIONS))
         set_shown(self, bool(questions))
@@ -188,8 +189,10 @@ class ColumnReview(QWidget):
         matches: Sequence[ColumnMatch],
     ) -> None:
         """Show a table with the proposed field of each column, and forget the questions about the previous one."""
-        previous, self._choices = self._choices, _ChoiceModel(self, [FieldChoice("", _("— not imported —")), *fields])
-        self.choosers, self.marks = [], []
+        previous = self._choices
+        self._choices = _ChoiceModel(self, [FieldChoice("", _("— not imported —")), *fields])
+        self.choosers = []
+        self.marks = []
         rows = []
         for position, (header, match) in enumerate(zip(headers, matches, strict=True)):
             cells = [cells[position] for cells in sample_rows if position < len(cells)]

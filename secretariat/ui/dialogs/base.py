@@ -84,7 +84,8 @@ class ModalDialog(QDialog):
         self.setWindowTitle(title)
         self.setAccessibleName(title)
         self._backdrop: DialogBackdrop | None = None
-        self._preferred_size, self._was_recentred = size, False
+        self._preferred_size = size
+        self._was_recentred = False
         self.title = label(title, "title", wrap=True)
         self.subtitle = label(subtitle, "small", wrap=True)
         set_shown(self.subtitle, bool(subtitle))

@@ -28,7 +28,8 @@ class ProblemReportDialog(ModalDialog):
         title = _("An unexpected error occurred") if trace else _("Report a problem")
         subtitle = _("What you had already saved is kept. You can go on working.") if trace else ""
         super().__init__(window, title, subtitle, size=QSize(640, 460))
-        self._context, self._report = context, build_report(window, context, trace)
+        self._context = context
+        self._report = build_report(window, context, trace)
         advice = _(
             "Save this report, then attach it to an e-mail to the person who helps you with Secrétariat. "
             "In your e-mail, say what you were doing."
@@ -41,7 +42,8 @@ class ProblemReportDialog(ModalDialog):
         self.save_button = self.add_form_buttons(_("Save the report…"), icon="", on=self._save, is_default=True)
 
     def _save(self) -> None:
-        context, report = self._context, self._report
+        context = self._context
+        report = self._report
         name = f"secretariat-{context.today()}.txt"
         target = context.ask_save(self, _("Report a problem"), name, [(_("Text document"), "*.txt")])
         if target is None:

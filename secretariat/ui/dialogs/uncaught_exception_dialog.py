@@ -25,7 +25,8 @@ class BugReporter(QObject):
 
     def __init__(self, window: QWidget, context: UiContext) -> None:
         super().__init__(window)
-        self._window, self._context = window, context
+        self._window = window
+        self._context = context
         self._seen: dict[str, float] = {}  # time of the last occurrence, by trace
         self._caught.connect(self._show)
 
@@ -40,7 +41,8 @@ class BugReporter(QObject):
             return
         log.error("unforeseen error", exc_info=(kind, error, trace))
         text = format_trace(error)
-        last_seen, self._seen[text] = self._seen.get(text), monotonic()
+        last_seen = self._seen.get(text)
+        self._seen[text] = monotonic()
         if last_seen is None or self._seen[text] - last_seen >= _REPEAT_INTERVAL_S:
             self._caught.emit(text)
 

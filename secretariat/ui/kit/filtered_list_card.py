@@ -25,7 +25,8 @@ from secretariat.ui.widgets.table_view import RowTableView
 Filter = Callable[[Any], bool]
 
 # Counts and totals of longer lists wait for a pause in typing.
-_IMMEDIATE_COUNT_LIMIT, _RELOAD_COUNT_LIMIT = 4_000, 20_000
+_IMMEDIATE_COUNT_LIMIT = 4_000
+_RELOAD_COUNT_LIMIT = 20_000
 _DEBOUNCE_MS = 150
 
 
@@ -93,7 +94,8 @@ class FilteredListCard(CardPanel):
             self._classify_rows(changed)
             self.model.update_rows(rows, indexes)
         else:
-            self._filter_keys, self._total_counts = {}, Counter()
+            self._filter_keys = {}
+            self._total_counts = Counter()
             self._classify_rows(rows)
             self.model.replace(rows)
         if self._count_timer.isActive() and len(rows) < _RELOAD_COUNT_LIMIT:  # nobody is typing
@@ -132,7 +134,8 @@ class FilteredListCard(CardPanel):
 
     def build_print_notes(self, *totals: str) -> tuple[str, ...]:
         """Build the notes for a printed list: the active filter and search, then the totals."""
-        text, state = self.search.text().strip(), self._get_filter_label()
+        text = self.search.text().strip()
+        state = self._get_filter_label()
         criteria = ", ".join(filter(None, (state, _("“{text}”", text=text) if text else "")))
         return (_("A filter is active: {name}.", name=criteria) if criteria else "", " · ".join(totals))
 

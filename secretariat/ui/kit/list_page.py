@@ -232,7 +232,8 @@ class ListGroupPage(Page):
         self, context: UiContext, title: str, lists: Mapping[str, ListPage[Any]], parent: QWidget | None = None
     ) -> None:
         super().__init__(parent)
-        self.context, self._lists = context, lists
+        self.context = context
+        self._lists = lists
         first, *others = lists.values()
         self.permission = first.permission
         self.choice = SegmentedControl([(key, _(page.title)) for key, page in lists.items()], name=title)

@@ -33,7 +33,9 @@ class ListPane(ListWithSidePanel):
         self, context: UiContext, rows: FilteredListCard, inspector: Inspector, empty: EmptyState, *headers: QWidget
     ) -> None:
         super().__init__(*headers, rows, empty=empty, record=inspector)
-        self._context, self._list, self._inspector = context, rows, inspector
+        self._context = context
+        self._list = rows
+        self._inspector = inspector
         table = rows.table
         self.track_selection(table, lambda: self.form() is None)
         table.current_changed.connect(self._on_current_changed)
@@ -121,6 +123,7 @@ class ListPane(ListWithSidePanel):
             self.show_record()
 
     def _update_position(self) -> None:
-        table, count = self._list.table, self._list.model.shown_count()
+        table = self._list.table
+        count = self._list.model.shown_count()
         self._inspector.set_position(table.currentIndex().row() + 1 if count and table.current_row() else 0, count)
         self.view_changed.emit()

@@ -21,7 +21,9 @@ from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-_WIDTH, _NARROW_WIDTH, _NARROW_BELOW = 304, 240, 1100
+_WIDTH = 304
+_NARROW_WIDTH = 240
+_NARROW_BELOW = 1100
 
 
 class DetailHeading(QWidget):
@@ -29,7 +31,8 @@ class DetailHeading(QWidget):
 
     def __init__(self, *actions: QWidget, pill: QWidget | None = None) -> None:
         super().__init__()
-        self.title, self.subtitle = ElidedLabel("", "title"), ElidedLabel("", "small")
+        self.title = ElidedLabel("", "title")
+        self.subtitle = ElidedLabel("", "small")
         first = row(self.title, *filter(None, (pill,)), None, spacing=10)
         self.setLayout(row((column(first, self.subtitle, spacing=2), 1), *actions))
 
@@ -46,7 +49,8 @@ class MasterDetailPage(Page):
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.context, self.app = context, context.opened
+        self.context = context
+        self.app = context.opened
         self.editor: FormPanel | None = None
         self.side = Panel("surface", margins=(0,), spacing=0)
 
@@ -54,7 +58,8 @@ class MasterDetailPage(Page):
         self, header: PageHeader, top: Panel, table: RowTableView, detail_widget: QWidget, *links: QPushButton
     ) -> None:
         """Build the page layout, with ``top`` above the list and ``links`` below it."""
-        self._list, self.right = table, make_stack(detail_widget)
+        self._list = table
+        self.right = make_stack(detail_widget)
         table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
         table.horizontalHeader().hide()
         foot = Panel("surface", margins=(12, 4, 12, 4), spacing=0)

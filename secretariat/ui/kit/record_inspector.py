@@ -45,7 +45,9 @@ class RecordInspector(Inspector):
     def __init__(self) -> None:
         super().__init__(SIDE_PANEL_WIDTH, can_enlarge=False)
         self._actions: Sequence[MenuItem] = ()
-        self.title, self._subtitle, self.state = label("", "title", wrap=True), label("", "small", wrap=True), Pill()
+        self.title = label("", "title", wrap=True)
+        self._subtitle = label("", "small", wrap=True)
+        self.state = Pill()
         self.buttons = (
             button("", "primary", on=lambda: self._actions[0][1]()),
             button("", on=lambda: self._actions[1][1]()),
@@ -58,7 +60,8 @@ class RecordInspector(Inspector):
             row(self.state, None),
             row(self._button_layout, None, self.more),
         )
-        self._sections, body = column(spacing=12), SidePanelSection()
+        self._sections = column(spacing=12)
+        body = SidePanelSection()
         body.add(self._sections)
         self.panel.add_section(top, rule=False)
         self.panel.add_section(body)

@@ -31,7 +31,9 @@ class RecordEditCard(CardPanel):
 
     def __init__(self, section: SettingsSection, record: Any | None, position: int, **options: Any) -> None:
         super().__init__(**options)
-        self.section, self.record, self.position = section, record, position
+        self.section = section
+        self.record = record
+        self.position = position
         self.is_done = False
         self.form = FormWidget()
         self.form.submitted.connect(self.save)
@@ -98,7 +100,9 @@ class CardList(QWidget):
         spacing: int,
     ) -> None:
         super().__init__()
-        self._drafts, self._kind, self._make = drafts, kind, make
+        self._drafts = drafts
+        self._kind = kind
+        self._make = make
         self.cards: list[RecordEditCard] = []
         self._empty = label(empty, "muted", wrap=True)
         self._column = column(self._empty, spacing=spacing)

@@ -29,7 +29,9 @@ class ListWithSidePanel(ListPanelSplitter):
         lists = make_stack(content, make_centred_panel(empty, "window"))
         side = make_stack(record)
         super().__init__(lists, side)
-        self._lists, self.side, self._record = lists, side, record
+        self._lists = lists
+        self.side = side
+        self._record = record
 
     def set_compact(self, is_compact: bool) -> None:
         """Reduce the margins and spacing for a short window."""

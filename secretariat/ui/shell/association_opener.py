@@ -108,7 +108,8 @@ class AssociationOpener(QObject):
             return main.open_target(target)
         settings = self._window.settings
         self._window.overlay.notice.dismiss()
-        current, is_joining = self._window.context.app, False
+        current = self._window.context.app
+        is_joining = False
         open_with = partial(self.open_with, takes_over=True) if takes_over else self.open_with
 
         def work(_progress: Progress) -> OpenedAssociation:
@@ -191,10 +192,12 @@ class AssociationOpener(QObject):
         If ``between`` returns a path, that file is opened instead. ``on_done`` gets the result once the association is
         shown; if ``between`` fails, its error is shown instead.
         """
-        window, app = self._window, self._window.context.app
+        window = self._window
+        app = self._window.context.app
         if app is None:  # already being reopened
             return
-        target, page_key = app.store.target, window.page_key
+        target = app.store.target
+        page_key = window.page_key
         window.leave_association()
         self._clear_file_warning()
 
@@ -253,7 +256,8 @@ class AssociationOpener(QObject):
 
         If no association is open, one is created for the member list.
         """
-        context, suffix = self._window.context, file.suffix.casefold()
+        context = self._window.context
+        suffix = file.suffix.casefold()
         openers = [opener for opener in FILE_OPENERS.enabled(context.features) if suffix in opener.suffixes]
         if suffix == ASSOCIATION_SUFFIX:
             self.open_target(str(file))
@@ -276,7 +280,8 @@ class AssociationOpener(QObject):
             return
         from secretariat.ui.shell.new_association_dialog import ask_new_association
 
-        window, settings = self._window, self._window.settings
+        window = self._window
+        settings = self._window.settings
         request = ask_new_association(window, window.context, member_list)
         if request is None:
             return
@@ -412,7 +417,8 @@ class AssociationOpener(QObject):
 
     def refresh_header(self) -> None:
         """Reload the association's name, time zone, current year and features, and update the window."""
-        window, app = self._window, self._window.context.app
+        window = self._window
+        app = self._window.context.app
         if app is None:
             return
 
@@ -525,7 +531,8 @@ class AssociationOpener(QObject):
         hide_missing_actions(self._window)
         if self._upgrade_banner is not None and isValid(self._upgrade_banner):
             self._upgrade_banner.deleteLater()
-        warning, self._file_warning = self._file_warning, None
+        warning = self._file_warning
+        self._file_warning = None
         if warning is not None and isValid(warning):
             warning.dismiss()
 

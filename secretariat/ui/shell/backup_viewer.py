@@ -33,7 +33,8 @@ def open_backup_viewer(
         usable_file: If given, the banner offers to work in this file from now on.
     """
     settings = BackupViewerSettings(**{field.name: getattr(window.settings, field.name) for field in fields(Settings)})
-    settings.ui, settings.recent_files = dict(settings.ui), list(settings.recent_files)
+    settings.ui = dict(settings.ui)
+    settings.recent_files = list(settings.recent_files)
     viewer = type(window)(
         settings, window.theme, open_association=window.opening.open_with, new_association=window.opening.new_with
     )

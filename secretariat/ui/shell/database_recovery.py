@@ -52,9 +52,11 @@ def offer_repair(window: Any, file: Path) -> None:
             act(window.context, partial(work, is_retry=True), on_done=on_done, title=_("Repairing"), owner=window)
             return
         if isinstance(repaired, SecretariatError):
-            message, is_certain = str(repaired), False
+            message = str(repaired)
+            is_certain = False
         else:
-            message, is_certain = format_repair_summary(repaired), not (repaired.lost or repaired.unsure)
+            message = format_repair_summary(repaired)
+            is_certain = not (repaired.lost or repaired.unsure)
 
         def notify_result() -> None:
             shared = window.context.app and window.context.app.shared_folder

@@ -20,7 +20,8 @@ def delete_demonstration(window: Any, context: UiContext) -> bool:
     app = context.app
     if app is None or app.store.file is None:
         return False
-    file, target = app.store.file, app.store.target
+    file = app.store.file
+    target = app.store.target
     message = _(
         "“{name}” and its backups will be deleted from this computer. Your own associations are kept.", name=file.name
     )

@@ -23,9 +23,11 @@ from secretariat.ui.open_external import open_external_url
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, row
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
-_SIZE, _MIN_SIZE = QSize(780, 680), QSize(480, 300)
+_SIZE = QSize(780, 680)
+_MIN_SIZE = QSize(480, 300)
 _TITLE_BAR_HEIGHT = 40
-_MARGIN, _LIST_INDENT = 24, 28
+_MARGIN = 24
+_LIST_INDENT = 28
 _RESIZE_DELAY_MS = 80
 _MAX_RESULTS = 15
 
@@ -46,7 +48,8 @@ class HelpWindow(QWidget):
     def __init__(self, main_window: QWidget, context: UiContext, report_problem: Callable[[], None]) -> None:
         super().__init__()
         self._context = context
-        self._visit, self._history = _Visit(), list[tuple[_Visit, int]]()
+        self._visit = _Visit()
+        self._history = list[tuple[_Visit, int]]()
         self._last_request: str | None = None
         self.setAttribute(Qt.WidgetAttribute.WA_QuitOnClose, False)
         self.setProperty("panel", "window")
@@ -169,7 +172,8 @@ class HelpReader(QTextBrowser):
 
     def __init__(self) -> None:
         super().__init__()
-        self._markdown, self._parser = "", MarkdownIt().enable("table")
+        self._markdown = ""
+        self._parser = MarkdownIt().enable("table")
         self.setProperty("plain", True)
         self.setOpenLinks(False)
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)  # or the width would depend on the page
@@ -192,7 +196,8 @@ class HelpReader(QTextBrowser):
         self.verticalScrollBar().setValue(position)
 
     def _render(self) -> None:
-        look, document = theme.current(), self.document()
+        look = theme.current()
+        document = self.document()
         document.clear()
         document.setDocumentMargin(_MARGIN)
         document.setIndentWidth(_LIST_INDENT)
@@ -209,7 +214,8 @@ class HelpReader(QTextBrowser):
 
     def _add_picture(self, path: str, description: str) -> str:
         """Give the document a picture at its final size, since it would shrink it coarsely, and return its HTML."""
-        image, ratio = QImage(str(resource_path("guide", path))), self.devicePixelRatioF()
+        image = QImage(str(resource_path("guide", path)))
+        ratio = self.devicePixelRatioF()
         width = min(round(image.width() / PICTURE_SCALE), self.viewport().width() - 2 * _MARGIN - _LIST_INDENT)
         fitted = image.scaledToWidth(round(width * ratio), Qt.TransformationMode.SmoothTransformation)
         fitted.setDevicePixelRatio(ratio)

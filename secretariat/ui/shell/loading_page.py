@@ -55,5 +55,6 @@ def draw_app_logo(painter: QPainter, side: int) -> None:
     pen.setCapStyle(Qt.PenCapStyle.RoundCap)
     painter.setPen(pen)
     for height, width in ((0.34, 0.45), (0.5, 0.45), (0.66, 0.26)):
-        left, y = round(side * 0.28), round(side * height)
+        left = round(side * 0.28)
+        y = round(side * height)
         painter.drawLine(left, y, left + round(side * width), y)

@@ -68,8 +68,11 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.settings = settings
         self.theme = theme
         self._openers = (open_association, new_association)
-        self._specs, self._pages, self._outdated_pages = {}, {}, set()
-        self._subtab_rows, self._last_page_keys = {}, {}
+        self._specs = {}
+        self._pages = {}
+        self._outdated_pages = set()
+        self._subtab_rows = {}
+        self._last_page_keys = {}
         self._settings_dialog: SettingsDialog | None = None
         self.help_window: HelpWindow | None = None
         self._undo_job: Job | None = None  # an undo or a redo under way
@@ -95,7 +98,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         from secretariat.ui.shell.association_opener import AssociationOpener
 
         self.context = make_context(self, self.theme, None, self.settings)
-        self.context.go_to, self.context.ask_key = self.go_to, self.ask_key
+        self.context.go_to = self.go_to
+        self.context.ask_key = self.ask_key
         self.opening = AssociationOpener(self, *self._openers)
         self.setAcceptDrops(True)
         self._watch = QTimer(self)
@@ -214,7 +218,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
     def show_summary(self, opened: OpenedAssociation) -> None:
         """Follow the open association's name, year, time zone and features."""
-        self.context.zone, self.context.year_start_month = opened.zone, opened.year_start_month
+        self.context.zone = opened.zone
+        self.context.year_start_month = opened.year_start_month
         self.header.show_association(opened.name, opened.year, is_demonstration=opened.is_demonstration)
         if (opened.features, opened.member_kind) != (self.context.features, self.context.member_kind):
             is_kind_changed = opened.member_kind is not self.context.member_kind
@@ -330,7 +335,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
     def _close_settings(self) -> bool:
         """Close the settings, and return whether they were open."""
-        dialog, self._settings_dialog = self._settings_dialog, None
+        dialog = self._settings_dialog
+        self._settings_dialog = None
         if dialog is None or not isValid(dialog) or not dialog.isVisible():
             return False
         dialog.accept()
@@ -661,7 +667,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self._watch.start()
         if app is not None and app.store.has_new_version:
             show_missing_actions(self)
-        before, self._day = self._day, today
+        before = self._day
+        self._day = today
         if before not in (None, today):
             # No data changed, but everything computed from today's date must be reloaded.
             self.context.feed.changed.emit(Changes(entry_id=0, message="", tables={}))
@@ -677,7 +684,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
         set_language(code)
         install_translator()
-        app, page_key = self.context.app, self.page_key
+        app = self.context.app
+        page_key = self.page_key
         if self.help_window is not None:
             self.help_window.deleteLater()
             self.help_window = None

@@ -81,7 +81,9 @@ class Menus:
         self._window.menuBar().clear()
         for menu in self._menus:
             menu.deleteLater()
-        self._menus, self._entries, self._choices = [], [], []
+        self._menus = []
+        self._entries = []
+        self._choices = []
         for title, entries in layout:
             self._fill_menu(self._window.menuBar().addMenu(title), entries)
         for name in self.actions.keys() - {entry.name for _title, entry in self._entries}:

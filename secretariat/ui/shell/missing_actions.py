@@ -31,7 +31,8 @@ class MissingActionsBanner(ResultStrip):
         else:
             super().__init__("info", text.format_authors(reports), text.format_colleague_advice())
         self.is_for_author = bool(own)
-        self._window, self._reports = window, reports
+        self._window = window
+        self._reports = reports
         self.list_button = button(_("See the list"), "secondary", compact=True, on=self.show_list)
         self.add_action(self.list_button)
         window.show_banner(self)

@@ -41,9 +41,13 @@ class MissingActionsDialog(ModalDialog):
             title = text.format_authors(reports)
         subtitle = text.format_cause(reports[0]) if is_author else ""
         super().__init__(settings or window, title, subtitle, size=QSize(880, 680))
-        self._window, self._settings, self._reports, self._file = window, settings, reports, store.file
+        self._window = window
+        self._settings = settings
+        self._reports = reports
+        self._file = store.file
         self._version = reports[0].version_file
-        self._actions, self._zone = text.list_report_actions(reports), window.context.zone
+        self._actions = text.list_report_actions(reports)
+        self._zone = window.context.zone
         self._copiable_texts: list[str] = []
         self.reader = QTextBrowser()
         self.reader.setOpenLinks(False)
@@ -174,7 +178,9 @@ class MissingActionsDialog(ModalDialog):
 
     def restore_version(self) -> None:
         """Replace the file with the other version, after keeping the file as a version in its turn."""
-        window, file, version = self._window, self._file, self._version
+        window = self._window
+        file = self._file
+        version = self._version
         warning = _(
             "What was done only in the current file will be missing in its turn. You will find its list in Settings › "
             "Backups › Other versions."
@@ -187,7 +193,9 @@ class MissingActionsDialog(ModalDialog):
                 names=format_list(list(dict.fromkeys(actors))),
             )
             warning = f"{removed} {warning}"
-        title, verb, safe = _("Go back to the other version?"), _("Go back to that version"), _("Keep the current file")
+        title = _("Go back to the other version?")
+        verb = _("Go back to that version")
+        safe = _("Keep the current file")
         if window.context.ask(self, title, warning, verb=verb, safe=safe, is_final=True):
             self._close_dialogs()
             act(

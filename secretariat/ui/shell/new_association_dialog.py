@@ -48,7 +48,9 @@ class RequiredTextField(QWidget):
 
     def __init__(self, text: str, missing: str) -> None:
         super().__init__()
-        self.edit, self.error, self._missing = QLineEdit(text), "", missing
+        self.edit = QLineEdit(text)
+        self.error = ""
+        self._missing = missing
         self._message = FieldMessage()
         self.setLayout(column(self.edit, self._message, spacing=2))
         self.setFocusProxy(self.edit)
@@ -104,7 +106,8 @@ class NewAssociationDialog(ModalDialog):
             subtitle = _("The members of “{name}” are imported next.", name=member_list.name)
         super().__init__(parent, _("New association"), subtitle, size=_SIZE)
         self.request: NewAssociationRequest | None = None
-        self._context, self._member_list = context, member_list
+        self._context = context
+        self._member_list = member_list
         self._chosen_file: Path | None = None
         self._is_month_chosen = False
         self.name = RequiredTextField("", _("Type the name of the association."))
@@ -193,7 +196,8 @@ class NewAssociationDialog(ModalDialog):
         if self._chosen_file is not None:
             return self._chosen_file
         stem = safe_file_name(self.name.value() or "association").lower().replace(" ", "-")
-        folder, counter = get_default_database_folder(), 1
+        folder = get_default_database_folder()
+        counter = 1
         file = folder / f"{stem}{ASSOCIATION_SUFFIX}"
         while file.exists():
             counter += 1

@@ -54,7 +54,8 @@ class NewKeyDialog(KeyStepsDialog):
         super().__init__(window, _("New key") if self._former_key else _("Protect with a password"))
         self._window = window
         self._key = EncryptionKey.generate()
-        self._password, self._is_remembered = "", False
+        self._password = ""
+        self._is_remembered = False
         self._sheet = b""
         self._is_copied_by_hand = True
         self.set_subtitle(_("Step {number} of 3", number=1))
@@ -78,8 +79,10 @@ class NewKeyDialog(KeyStepsDialog):
         self.show_step(_("Continue"), self._prepare_sheet)
 
     def _prepare_sheet(self) -> None:
-        self._password, self._is_remembered = self.form.value("password"), self.remember_box.isChecked()
-        app, today = self.context.opened, self.context.today()
+        self._password = self.form.value("password")
+        self._is_remembered = self.remember_box.isChecked()
+        app = self.context.opened
+        today = self.context.today()
 
         def work() -> None:
             from secretariat.pdf.recovery_sheet import build_recovery_sheet
@@ -119,9 +122,11 @@ class NewKeyDialog(KeyStepsDialog):
 
     def _save_sheet(self) -> None:
         # The last folder used is often the shared one.
-        app, documents = self.context.opened, file_chooser.find_start_folder(documents_folder())
+        app = self.context.opened
+        documents = file_chooser.find_start_folder(documents_folder())
         folder = Path.home() if _is_shared_place(app, documents) else documents
-        name, file_types = _("Recovery sheet") + ".pdf", [(_("PDF document"), "*.pdf")]
+        name = _("Recovery sheet") + ".pdf"
+        file_types = [(_("PDF document"), "*.pdf")]
         if (target := file_chooser.ask_save_file(self, _("Save as"), name, file_types, folder)) is None:
             return
         self.problem.hide()
@@ -199,7 +204,8 @@ class ProtectionDialog(KeyStepsDialog):
 
     def __init__(self, window: Any, key: EncryptionKey) -> None:
         super().__init__(window, _("This association is protected"))
-        self._window, self._key = window, key
+        self._window = window
+        self._key = key
         self.begin_step()
         self.password_button = button(_("Change my password…"), on=self._ask_new_password)
         self.add_buttons(self.password_button)
@@ -273,7 +279,8 @@ class ProtectionDialog(KeyStepsDialog):
 def _change_key(window: Any, key: EncryptionKey | None, message: str) -> None:
     """Close the association, give its file another key or none, open it again and show ``message``."""
     app = window.context.opened
-    store, now = app.store, window.context.to_local_time(app.clock.now())
+    store = app.store
+    now = window.context.to_local_time(app.clock.now())
     for viewer in list(window.looks):
         viewer.close()
 
@@ -291,7 +298,8 @@ def follow_opened_key(window: Any) -> None:
     The file may have been given its key here, or on a colleague's computer.
     """
     app = window.context.opened
-    file, key = app.store.file, app.store.key
+    file = app.store.file
+    key = app.store.key
     forget_signers(window.settings)
 
     def work(_progress: Progress) -> bool:

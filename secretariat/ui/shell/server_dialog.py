@@ -31,7 +31,8 @@ if TYPE_CHECKING:
     from secretariat.db.table_copy import CopyReport
     from secretariat.ui.background_jobs import Job
 
-_SIZE, _SIZE_WITH_OPTIONS = QSize(680, 460), QSize(680, 640)
+_SIZE = QSize(680, 460)
+_SIZE_WITH_OPTIONS = QSize(680, 640)
 
 
 class ServerDialog(ModalDialog):
@@ -42,13 +43,15 @@ class ServerDialog(ModalDialog):
     def __init__(self, window: Any) -> None:
         subtitle = _("The person who installed the PostgreSQL server gives you these details.")
         super().__init__(window, _("Connect to a server"), subtitle, size=_SIZE)
-        self._window, self._context = window, window.context
+        self._window = window
+        self._context = window.context
         self._job: Job | None = None
         self._moved_file = ""  # set while the association is closed for its move
         recent = next((target for target in window.settings.recent_files if "://" in target), None)
         self._address = ServerAddress.parse(recent) if recent else ServerAddress()
         self._build_form()
-        self.strip, self.progress = ResultStrip(), JobProgressBar()
+        self.strip = ResultStrip()
+        self.progress = JobProgressBar()
         # Not in the place of « Connect », where a double click would move the association.
         self.move_button = button(_("Move the association"), "primary", compact=True, on=self._close_and_move)
         self.strip.add_action(self.move_button)
@@ -124,7 +127,8 @@ class ServerDialog(ModalDialog):
 
     def _read_address(self) -> ServerAddress | None:
         """Return the address typed, or None after marking the fields to correct."""
-        host, port = self.host.text().strip(), self.port.text().strip() or str(DEFAULT_PORT)
+        host = self.host.text().strip()
+        port = self.port.text().strip() or str(DEFAULT_PORT)
         if host.count(":") == 1:  # « bureau:5433 »
             host, port = host.split(":")
         errors = {
@@ -190,7 +194,8 @@ class ServerDialog(ModalDialog):
             self._run(partial(_try_server, address.url, self.password.text()), _("Connecting"), self._on_answered)
 
     def _on_answered(self, has_association: bool) -> None:
-        app, name = self._context.app, self._address.database
+        app = self._context.app
+        name = self._address.database
         if not self.isVisible():
             return
         if has_association:
@@ -229,7 +234,9 @@ class ServerDialog(ModalDialog):
         self._run(partial(_move_file, self._moved_file, self._address.url), _("Moving the association"), self._on_moved)
 
     def _on_moved(self, report: CopyReport) -> None:
-        file, self._moved_file, settings = self._moved_file, "", self._window.settings
+        file = self._moved_file
+        self._moved_file = ""
+        settings = self._window.settings
         settings.moved_files[file] = report.destination
         settings.recent_files = [target for target in settings.recent_files if target != file]
         settings.remember_file(report.destination)
@@ -304,7 +311,8 @@ class MovedFileBanner(QObject):
         store = window.context.app.store
         self.strip = ResultStrip("warn", str(store.read_only_error))
         super().__init__(self.strip)
-        self._window, self._file = window, store.target
+        self._window = window
+        self._file = store.target
         go_to_server = partial(window.open_target, window.settings.moved_files[self._file])
         self.server_button = button(_("Open it on the server"), "secondary", compact=True, on=go_to_server)
         self.file_button = button(_("Work in this file…"), "ghost", compact=True, on=self._use_file_again)

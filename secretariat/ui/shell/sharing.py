@@ -55,7 +55,8 @@ class SharingDialog(ModalDialog):
         (self.main_button if name_row.isHidden() else self.name).setFocus()
 
     def _fit_height(self) -> None:
-        layout, width = self.layout(), theme.current().px(_DIALOG_WIDTH)
+        layout = self.layout()
+        width = theme.current().px(_DIALOG_WIDTH)
         assert layout is not None
         layout.activate()
         self.set_preferred_size(QSize(width, layout.totalHeightForWidth(width)))
@@ -75,7 +76,8 @@ class SharingDialog(ModalDialog):
     def run(self) -> bool:
         """Show the dialog, save the name that was typed, and return whether the main button was pressed."""
         is_accepted = self.exec() == ModalDialog.DialogCode.Accepted
-        window, name = self._window, " ".join(self.name.text().split())
+        window = self._window
+        name = " ".join(self.name.text().split())
         if name and (app := window.context.app) is not None:
             window.settings.actor = app.store.actor = app.store.person = name
             window.settings.save()
@@ -172,7 +174,8 @@ class ReadOnlyBanner(ResultStrip):
 
     def __init__(self, window: Any) -> None:
         super().__init__("warn")
-        self._window, self._app = window, window.context.opened
+        self._window = window
+        self._app = window.context.opened
         self._was_read_only = self._app.store.read_only_error is not None
         self._obstacle = self._app.store.read_only_error  # of a file that is not shared through a folder
         self._follows_note = self._app.shared_folder is None and isinstance(self._obstacle, FileInUseError)
@@ -231,12 +234,14 @@ class ReadOnlyBanner(ResultStrip):
             return self._app.store.read_only_error
         obstacle = self._obstacle if shared is None else shared.obstacle
         if isinstance(obstacle, FileInUseError) and obstacle.since is not None:  # in the association's time zone
-            name, zone = str(obstacle.values["name"]), self._window.context.zone
+            name = str(obstacle.values["name"])
+            zone = self._window.context.zone
             return build_busy_error(name, obstacle.since, self._app.clock.now(), zone)
         return obstacle
 
     def _on_refreshed(self) -> None:
-        window, shared = self._window, self._app.shared_folder
+        window = self._window
+        shared = self._app.shared_folder
         if window.context.app is not self._app:
             return
         self._show_state()
@@ -249,7 +254,9 @@ class ReadOnlyBanner(ResultStrip):
             show_missing_actions(window)
 
     def _show_state(self) -> None:
-        shared, obstacle, store = self._app.shared_folder, self._get_obstacle(), self._app.store
+        shared = self._app.shared_folder
+        obstacle = self._get_obstacle()
+        store = self._app.store
         is_outdated = shared is not None and shared.is_outdated
         is_reading = store.read_only_error is not None
         can_take_over = isinstance(obstacle, (FileInUseError, CopyNotArrivedError, FolderUnreachableError))

@@ -108,7 +108,8 @@ class SingleInstance(QObject):
 
         try:
             request = json.loads(socket.readLine().data())
-            command, target = str(request["ask"]), str(request.get("target", ""))
+            command = str(request["ask"])
+            target = str(request.get("target", ""))
         except (ValueError, TypeError, KeyError):
             socket.abort()
             return
@@ -130,7 +131,8 @@ class SingleInstance(QObject):
         if QApplication.activeModalWidget() is not None:
             QTimer.singleShot(_STEP_MS * 5, self, self._open_pending_target)
             return
-        target, self._pending_target = self._pending_target, ""
+        target = self._pending_target
+        self._pending_target = ""
         if target and not self._window.is_closing:
             self._window.open_target(target)
 

@@ -74,7 +74,8 @@ class KeyStepsDialog(ModalDialog):
         self.form.focus_first_empty()
 
     def _fit_to_content(self) -> None:
-        layout, width = self.layout(), theme.current().px(_WIDTH)
+        layout = self.layout()
+        width = theme.current().px(_WIDTH)
         assert layout is not None
         layout.activate()
         self.set_preferred_size(QSize(width, layout.totalHeightForWidth(width)))
@@ -232,7 +233,8 @@ class UnlockDialog(KeyStepsDialog):
         self.run_job(lambda: key_storage.save_key(key, password), self._finish)
 
     def _finish(self) -> None:
-        key, is_remembered = find_key(self._identifier), self.remember_box.isChecked()
+        key = find_key(self._identifier)
+        is_remembered = self.remember_box.isChecked()
         self.run_job(lambda: key_storage.set_key_remembered(key, is_remembered), self.accept)
 
 

@@ -285,7 +285,8 @@ class WelcomeIllustration(QWidget):
         painter.setPen(QPen(current_theme.color("border_strong"), 1.5))
         painter.setBrush(current_theme.color("surface"))
         painter.drawRoundedRect(QRectF(-width / 2, -height / 2, width, height), 6, 6)
-        left, top = -width / 2 + 12, -height / 2 + (17 if is_front else 15)
+        left = -width / 2 + 12
+        top = -height / 2 + (17 if is_front else 15)
         if token:
             painter.setPen(_make_round_pen(token, 4))
             painter.drawLine(QPointF(left, top), QPointF(left + 22, top))

@@ -156,7 +156,8 @@ class WindowPagesMixin:
         from secretariat.hookspecs.window import PAGES
         from secretariat.ui.shell.tabs import list_tabs
 
-        shown, subtab = self._specs.get(self.page_key), self.page_key
+        shown = self._specs.get(self.page_key)
+        subtab = self.page_key
         self.context.features = features
         self._specs = {spec.key: spec for spec in PAGES.enabled(features)}
         self.header.set_tabs(list_tabs(features), self.context.member_kind)

@@ -59,7 +59,8 @@ class _Completer(QCompleter):
             return QApplication.sendEvent(self.widget(), event)
         is_accept_key = event.type() == QEvent.Type.KeyPress and event.key() in _ACCEPT_KEYS
         if self.is_closed and is_accept_key and not popup.currentIndex().isValid():
-            model, typed = self.completionModel(), name_key(self.completionPrefix())
+            model = self.completionModel()
+            typed = name_key(self.completionPrefix())
             offered = [model.index(row, 0) for row in range(self.completionCount())]
             matches = [index for index in offered if name_key(index.data()) == typed] or offered
             if matches:

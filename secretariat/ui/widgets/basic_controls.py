@@ -340,7 +340,9 @@ class Avatar(QWidget):
 
     def __init__(self, name: str = "", size: int = 32, *, square: bool = False, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self._name, self._size, self._square = name, size, square
+        self._name = name
+        self._size = size
+        self._square = square
         self.setFixedSize(size, size)
 
     def set_name(self, name: str) -> None:
@@ -366,12 +368,15 @@ class ThemedIcon(QWidget):
 
     def __init__(self, name: str, token: str = "text2", size: int = 16, *, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self._name, self._token, self._size = name, token, size
+        self._name = name
+        self._token = token
+        self._size = size
         self.setFixedSize(size, size)
 
     def set_picture(self, name: str, token: str) -> None:
         """Set the icon's name and colour token."""
-        self._name, self._token = name, token
+        self._name = name
+        self._token = token
         self.update()
 
     def paintEvent(self, event: QPaintEvent) -> None:

@@ -47,7 +47,9 @@ class StackBar(_DescribedChart):
         self, parts: Sequence[BarPart], *, total: float | None = None, mark: float | None = None, sentence: str = ""
     ) -> None:
         """Set the bar's segments, scale, marker and description."""
-        self._parts, self._total, self._mark = tuple(parts), total, mark
+        self._parts = tuple(parts)
+        self._total = total
+        self._mark = mark
         if sentence:
             self.set_description(sentence)
         self.updateGeometry()
@@ -125,8 +127,11 @@ class Gauge(_DescribedChart):
 
         ``figure`` is shown large; ``sentence`` is the text equivalent, e.g. « Quorum : 56 voix sur 45 requises ».
         """
-        self._parts, self._total, self._threshold = tuple(parts), total, threshold
-        self._figure, self._caption = figure, caption
+        self._parts = tuple(parts)
+        self._total = total
+        self._threshold = threshold
+        self._figure = figure
+        self._caption = caption
         self.set_description(sentence)
         self.update()
 
@@ -194,12 +199,16 @@ class MiniBars(_DescribedChart):
         parent: QWidget | None = None,
     ) -> None:
         super().__init__(sentence, parent)
-        self._values, self._labels, self._past = tuple(values), tuple(labels), past
+        self._values = tuple(values)
+        self._labels = tuple(labels)
+        self._past = past
         self.setFixedHeight(44)
 
     def set_values(self, values: Sequence[float], labels: Sequence[str], past: int, sentence: str = "") -> None:
         """Set the chart's values and labels; the first ``past`` columns are highlighted."""
-        self._values, self._labels, self._past = tuple(values), tuple(labels), past
+        self._values = tuple(values)
+        self._labels = tuple(labels)
+        self._past = past
         self.set_description(sentence)
         self.update()
 

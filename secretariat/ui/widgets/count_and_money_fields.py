@@ -84,7 +84,9 @@ class CountEdit(ValueEdit[int]):
         max_digits: int = 3,
     ) -> None:
         super().__init__()
-        self._error_message, self._minimum, self._max_digits = error_message, minimum, max_digits
+        self._error_message = error_message
+        self._minimum = minimum
+        self._max_digits = max_digits
 
     def _parse(self, text: str) -> int:
         text = "".join(text.split())

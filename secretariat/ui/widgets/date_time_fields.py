@@ -36,7 +36,8 @@ class DateEdit(ValueEdit[date]):
         self, tense: DateTense, day: date | None = None, *, today: Callable[[], date], parent: QWidget | None = None
     ) -> None:
         super().__init__(parent)
-        self._tense, self._today = tense, today
+        self._tense = tense
+        self._today = today
         self.setPlaceholderText(_("dd/mm/yyyy"))
         self._calendar_action = FieldIcon(self, "calendar", position=QLineEdit.ActionPosition.TrailingPosition)
         self._calendar_action.setToolTip(_("Choose in the calendar"))

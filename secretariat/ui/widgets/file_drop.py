@@ -26,7 +26,9 @@ class FileDropFilter(QObject):
         extensions: Sequence[str],
     ) -> None:
         super().__init__(widget)
-        self._on_drop, self._is_wanted, self._extensions = on_drop, is_wanted, tuple(extensions)
+        self._on_drop = on_drop
+        self._is_wanted = is_wanted
+        self._extensions = tuple(extensions)
         widget.setAcceptDrops(True)
         widget.installEventFilter(self)
 
@@ -61,7 +63,9 @@ class FileDropOverlay(QWidget):
         super().__init__(target)
         self._message = message
         self._accepts = accepts
-        self._target, self._get_name, self._on_drop = target, get_name, on_drop
+        self._target = target
+        self._get_name = get_name
+        self._on_drop = on_drop
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         self.hide()
         target.setAcceptDrops(True)
@@ -88,7 +92,8 @@ class FileDropOverlay(QWidget):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint a tinted frame that names the record the files will be attached to."""
-        look, painter = theme.current(), QPainter(self)
+        look = theme.current()
+        painter = QPainter(self)
         soft = look.color("accent_soft")
         soft.setAlphaF(0.93)
         painter.fillRect(self.rect(), soft)

@@ -31,7 +31,10 @@ class Chip(QPushButton):
     ) -> None:
         super().__init__(parent)
         self.key = key
-        self._label, self._count, self._kind, self._value = text, count, kind, ""
+        self._label = text
+        self._count = count
+        self._kind = kind
+        self._value = ""
         self.setProperty("chip", "state")
         self.setAutoDefault(False)
         self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)

@@ -112,12 +112,16 @@ class ListEntryButton(QAbstractButton):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint the entry's avatar or icon, its texts and as many badges as fit."""
-        look, entry, ratio = theme.current(), self._entry, self.devicePixelRatioF()
+        look = theme.current()
+        entry = self._entry
+        ratio = self.devicePixelRatioF()
         painter = QPainter(self)
         _draw_focus_ring(painter, self)
         inset = 3 * _PADDING if self.hasFocus() else 0
         painter.translate(inset, _PADDING // 2)  # the first line has its own space above the letters
-        left, right, height = 0, self.width() - 2 * inset, self.height() - 2 * _PADDING
+        left = 0
+        right = self.width() - 2 * inset
+        height = self.height() - 2 * _PADDING
         if entry.avatar:
             painter.drawPixmap(
                 0, (height - 32) // 2 + 1, badge_and_gauge_painting.avatar_pixmap(entry.title, 32, ratio)
@@ -132,7 +136,8 @@ class ListEntryButton(QAbstractButton):
         while pills and right - left - _measure_pills(pills) < (title_width if len(pills) > 1 else 90):
             pills.pop()
         # Pills that would clip the second line move up beside the first.
-        end, detail = right, QFontMetrics(look.font("small")).horizontalAdvance(entry.detail) + 8
+        end = right
+        detail = QFontMetrics(look.font("small")).horizontalAdvance(entry.detail) + 8
         are_raised = bool(pills) and not entry.right and right - left - _measure_pills(pills) < detail
         for pill in reversed(pills):
             size = badge_and_gauge_painting.pill_size(pill, small=True)
@@ -176,7 +181,9 @@ class WrappedEntryButton(ListEntryButton):
 
     def _compute_text_rects(self, width: int) -> tuple[QRect, QRect]:
         """Return the rectangles of the title (beside the pills) and of the detail (below), less the focus inset."""
-        look, entry, text_width = theme.current(), self._entry, width - _TEXT_LEFT - 3 * _PADDING
+        look = theme.current()
+        entry = self._entry
+        text_width = width - _TEXT_LEFT - 3 * _PADDING
         title_width = max(40, text_width - _measure_pills(entry.pills) - 4 - 3 * _PADDING)
 
         def measure_height(role: str, text: str, max_width: int) -> int:
@@ -191,7 +198,9 @@ class WrappedEntryButton(ListEntryButton):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint the icon, the badges, and the word-wrapped title and detail."""
-        look, entry, ratio = theme.current(), self._entry, self.devicePixelRatioF()
+        look = theme.current()
+        entry = self._entry
+        ratio = self.devicePixelRatioF()
         painter = QPainter(self)
         _draw_focus_ring(painter, self)
         painter.translate(inset := 3 * _PADDING if self.hasFocus() else 0, 0)
@@ -284,7 +293,8 @@ class PillFlow(QWidget):
         for pill in self._pills:
             size = badge_and_gauge_painting.pill_size(pill)
             if x and x + size.width() > width:
-                x, y = 0, y + size.height() + 6
+                x = 0
+                y = y + size.height() + 6
             rects.append(QRect(QPoint(x, y), size))
             x += size.width() + 6
         return rects

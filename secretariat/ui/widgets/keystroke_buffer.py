@@ -14,7 +14,8 @@ class KeystrokeBuffer(QObject):
 
     def __init__(self, page: QWidget) -> None:
         super().__init__(page)
-        self._page, self._is_waiting = page, False
+        self._page = page
+        self._is_waiting = False
         self.keys: list[QKeyEvent] = []
 
     def begin(self, *, anywhere: bool = False) -> None:
@@ -23,7 +24,8 @@ class KeystrokeBuffer(QObject):
         By default the page takes the focus and must call :meth:`buffer_key`. With ``anywhere``, keys are captured in
         the whole window until Escape, a click or a shortcut.
         """
-        self.keys, self._is_waiting = [], True
+        self.keys = []
+        self._is_waiting = True
         if not anywhere:
             self._page.setFocus()
         elif (application := QApplication.instance()) is not None:

@@ -62,8 +62,10 @@ class FieldRow(QWidget):
     def set_state(self, state: str, text: str = "") -> None:
         """Show an ``error``, ``warning``, ``ok`` or ``help`` message. An empty state restores the help text."""
         if not text and state in ("", "help") and self._help:
-            state, text = "help", self._help
-        self._state, self.message = state, text
+            state = "help"
+            text = self._help
+        self._state = state
+        self.message = text
         set_prop(self.control, state=state if state in ("error", "warning") else "")
         if text or "_foot" in self.__dict__:
             self._foot.show_message(state, text)

@@ -8,7 +8,8 @@ from PySide6.QtWidgets import QSplitter, QWidget
 
 from secretariat.ui.widgets.basic_controls import column, divider_line
 
-NARROW, WIDE = 1200, 1600
+NARROW = 1200
+WIDE = 1600
 
 
 class ListPanelSplitter(QWidget):
@@ -76,7 +77,8 @@ class ListPanelSplitter(QWidget):
 
         In a narrow window the panel covers the whole list.
         """
-        self.list_width, self._min_panel_width = list_width, min_width
+        self.list_width = list_width
+        self._min_panel_width = min_width
         self._right.show()
         if self._is_narrow:
             self._lay_out_overlapping()

@@ -76,7 +76,8 @@ class NoticeBar(QFrame):
             )
         )
         self._hide_timer = make_debounce_timer(self, NOTICE_MS, self._on_timeout)
-        self._seconds, self._text_at = 0, str
+        self._seconds = 0
+        self._text_at = str
         self._newer: Any = None
         self._countdown_timer = QTimer(self)
         self._countdown_timer.setInterval(1000)
@@ -86,7 +87,8 @@ class NoticeBar(QFrame):
     def show_notice(self, notice: Any) -> None:
         """Replace the current notice, or show the new one above a running countdown."""
         if self._countdown_timer.isActive() and notice.text_at is None:
-            self._newer, self._written = notice, notice.written or self._written
+            self._newer = notice
+            self._written = notice.written or self._written
             self.folder.setVisible(self._written is not None)
             self._cap.setVisible(not notice.is_undoable)
             self._show_countdown()
@@ -104,7 +106,8 @@ class NoticeBar(QFrame):
             self._stays = True
             self._hide_timer.stop()
             self._cap.show()
-            self._seconds, self._text_at = notice.seconds, notice.text_at
+            self._seconds = notice.seconds
+            self._text_at = notice.text_at
             self._countdown_timer.start()
 
     def set_brief(self, is_brief: bool) -> None:
@@ -155,7 +158,9 @@ class NoticeBar(QFrame):
     ) -> None:
         """Show a message. ``action`` labels a button; ``written`` is a file whose folder can be opened."""
         self._countdown_timer.stop()
-        self._on_action, self._written, self._newer = on_action, written, None
+        self._on_action = on_action
+        self._written = written
+        self._newer = None
         self.folder.setVisible(written is not None)
         self._stays = kind == "warning"
         self._sign.set_picture("check" if kind == "done" else "alert", "on_inverse")
@@ -257,7 +262,8 @@ class StatusFooter(QFrame):
     def _fit(self) -> None:
         """Fit the footer by moving figures to the tooltip."""
         self.left.setText(full_text := " · ".join(self._parts))
-        parts, available = self._parts[:], self.width() - self.right.sizeHint().width() - 48
+        parts = self._parts[:]
+        available = self.width() - self.right.sizeHint().width() - 48
         while self.isVisible() and len(parts) > 1 and self.left.sizeHint().width() > available:
             parts.pop()
             self.left.setText(" · ".join((*parts, "…")))
@@ -293,7 +299,8 @@ class BulkActionBar(QFrame):
         more.setMenu(self._menu)
         layout.addWidget(more)
         layout.addStretch(1)
-        clear, cap = self._button(_("Deselect all"), "", self.clear_requested.emit), KeyCap("Esc", inverse=True)
+        clear = self._button(_("Deselect all"), "", self.clear_requested.emit)
+        cap = KeyCap("Esc", inverse=True)
         fill_layout(layout, clear, cap)
         self._hide_order = (cap, *reversed(self._actions), clear)
 
@@ -337,7 +344,8 @@ class ListFooterStack(QStackedWidget):
 
     def __init__(self, footer: StatusFooter, bulk: BulkActionBar, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.footer, self.bulk = footer, bulk
+        self.footer = footer
+        self.bulk = bulk
         holder = wrap_layout(row(bulk, margins=(8, 8)))
         self.addWidget(footer)
         self.addWidget(holder)

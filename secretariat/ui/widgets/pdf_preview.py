@@ -52,7 +52,8 @@ class _PdfPageCanvas(QWidget):
         painter = QPainter(self)
         painter.fillRect(event.rect(), look.color("sunken"))
         if self.image is not None:
-            left, top = max(0, (self.width() - self.display_size.width()) // 2), 12
+            left = max(0, (self.width() - self.display_size.width()) // 2)
+            top = 12
             if self.height() > self.display_size.height() + 24:
                 top = (self.height() - self.display_size.height()) // 2
             box = QRect(left, top, self.display_size.width(), self.display_size.height())
@@ -73,7 +74,9 @@ class PdfPreview(QWidget):
         self._job: Job | None = None
         self._is_slow = False
         self._failed: dict[int, RenderedPdfPage] = {}  # pages that are not tried again
-        self._page, self._count, self._zoom = 0, 0, 0.0
+        self._page = 0
+        self._count = 0
+        self._zoom = 0.0
         self._total_pages = 0
         self._latest_request = self._running_request = 0
         self._page_size: tuple[float, float] = (595.0, 842.0)
@@ -126,7 +129,8 @@ class PdfPreview(QWidget):
         """
         self._total_pages = total_pages
         if source != self._source:
-            self._source, self._failed = source, {}
+            self._source = source
+            self._failed = {}
         self._page = page - 1
         self._render()
 
@@ -154,7 +158,8 @@ class PdfPreview(QWidget):
     def step_zoom(self, by: int) -> None:
         """Zoom in (1) or out (-1) by one level."""
         current = self._scale() * 72 / 96
-        larger, smaller = [z for z in ZOOMS if z > current + 0.01], [z for z in ZOOMS if z < current - 0.01]
+        larger = [z for z in ZOOMS if z > current + 0.01]
+        smaller = [z for z in ZOOMS if z < current - 0.01]
         self._zoom = (larger[0] if larger else ZOOMS[-1]) if by > 0 else (smaller[-1] if smaller else ZOOMS[0])
         self._render()
 
@@ -195,7 +200,10 @@ class PdfPreview(QWidget):
             self._cancel_stale_job()
             return
         self._running_request = self._latest_request
-        source, page, ratio, failed = self._source, self._page, self.devicePixelRatioF(), self._failed
+        source = self._source
+        page = self._page
+        ratio = self.devicePixelRatioF()
+        failed = self._failed
         available = self._scroll.viewport().size() - QSize(24, 24)
         size = self._zoom * 96 / 72 * ratio or (available.width() * ratio, available.height() * ratio)
 
@@ -221,7 +229,8 @@ class PdfPreview(QWidget):
             self._job.cancel()
 
     def _on_job_ended(self) -> None:
-        self._job, self._is_slow = None, False
+        self._job = None
+        self._is_slow = False
         if self._running_request != self._latest_request:
             self._render()
 
@@ -229,8 +238,11 @@ class PdfPreview(QWidget):
         if self._running_request != self._latest_request:
             return
         rendered_page, image = result
-        page, count = rendered_page.page, rendered_page.page_count or 1
-        self._page, self._count, self._page_size = page, count, rendered_page.points
+        page = rendered_page.page
+        count = rendered_page.page_count or 1
+        self._page = page
+        self._count = count
+        self._page_size = rendered_page.points
         self._canvas.image = image
         self._canvas.error_label.setVisible(image is None)
         self._canvas.display_size = QSize(rendered_page.width, rendered_page.height) / self.devicePixelRatioF()

@@ -73,7 +73,8 @@ def get_block_format(look: RichLineStyle = FREE_TEXT_STYLE, heading: int = 0) ->
 
 @lru_cache(maxsize=1024)
 def _build_block_format(look: RichLineStyle, heading: int, _size: int) -> QTextBlockFormat:
-    px, text_format = theme.current().px, QTextBlockFormat()
+    px = theme.current().px
+    text_format = QTextBlockFormat()
     text_format.setHeadingLevel(heading)
     text_format.setLeftMargin(px(look.left + look.hangs))
     text_format.setRightMargin(px(look.right))
@@ -104,7 +105,8 @@ def _get_colour_scheme_key() -> str:
 
 @lru_cache(maxsize=256)
 def _build_char_format(run: MarkdownRun, step: str, colour: str, _size: int, _scheme: str) -> QTextCharFormat:
-    look, text_format = theme.current(), QTextCharFormat()
+    look = theme.current()
+    text_format = QTextCharFormat()
     font = look.font(step)
     text_format.setProperty(QTextFormat.Property.FontPixelSize, font.pixelSize())
     text_format.setFontWeight(QFont.Weight.DemiBold if run.is_bold else font.weight())
@@ -139,7 +141,8 @@ def set_list_item(cursor: QTextCursor, number: int, depth: int = 0, *, continues
         joined.setObjectIndex(above.blockFormat().objectIndex())
         cursor.mergeBlockFormat(joined)
         return
-    styles, text_format = QTextListFormat.Style, QTextListFormat()
+    styles = QTextListFormat.Style
+    text_format = QTextListFormat()
     text_format.setStyle(styles.ListDecimal if number else (styles.ListDisc, styles.ListCircle)[depth % 2])
     text_format.setStart(number or 1)
     text_format.setIndent(depth + 1)
@@ -148,7 +151,8 @@ def set_list_item(cursor: QTextCursor, number: int, depth: int = 0, *, continues
 
 def remove_list_item(cursor: QTextCursor) -> None:
     """Turn the cursor's list items into plain paragraphs."""
-    block, unindented = cursor.document().findBlock(cursor.selectionStart()), QTextBlockFormat()
+    block = cursor.document().findBlock(cursor.selectionStart())
+    unindented = QTextBlockFormat()
     unindented.setIndent(0)
     cursor.beginEditBlock()
     while block.isValid() and block.position() <= cursor.selectionEnd():
@@ -172,10 +176,8 @@ class RichTextWriter:
             self._write_table(part, look)
             return
         cursor = self.cursor
-        paragraph_format, character_format = (
-            get_block_format(look, part.heading),
-            get_char_format(look=look, heading=part.heading),
-        )
+        paragraph_format = get_block_format(look, part.heading)
+        character_format = get_char_format(look=look, heading=part.heading)
         if not self._is_fresh:
             cursor.insertBlock(paragraph_format, character_format)
         elif not cursor.block().text():
@@ -188,7 +190,8 @@ class RichTextWriter:
             cursor.insertText(run.text, get_char_format(run, look, part.heading))
 
     def _write_table(self, grid: MarkdownTable, look: RichLineStyle) -> None:
-        colours, text_format = theme.current(), QTextTableFormat()
+        colours = theme.current()
+        text_format = QTextTableFormat()
         text_format.setHeaderRowCount(1)
         text_format.setBorderCollapse(True)
         text_format.setBorder(1)
@@ -207,7 +210,8 @@ class RichTextWriter:
                 cell = table.cellAt(row, column)
                 if not row:
                     cell.setFormat(head)
-                cursor, paragraph_format = cell.firstCursorPosition(), QTextBlockFormat()
+                cursor = cell.firstCursorPosition()
+                paragraph_format = QTextBlockFormat()
                 paragraph_format.setProperty(_FACT_KEY_PROPERTY, look.key)
                 paragraph_format.setAlignment(
                     Qt.AlignmentFlag.AlignRight if grid.right[column] else Qt.AlignmentFlag.AlignLeft
@@ -259,7 +263,8 @@ def iter_spans(document: QTextDocument) -> Iterator[RichTextSpan]:
     fact: RichTextSpan | None = None
     block = document.begin()
     while block.isValid():
-        key, start = get_fact_key(block), block.position()
+        key = get_fact_key(block)
+        start = block.position()
         table = tables.get(start)
         end = table.lastPosition() if table is not None else start + block.length() - 1
         if fact is not None and fact.key != key:
@@ -300,7 +305,8 @@ def _iter_runs(block: QTextBlock, *, is_heading: bool = False) -> Iterator[Markd
 def _to_markdown_table(table: QTextTable) -> MarkdownTable:
     def read_cell(row: int, column: int) -> Runs:
         cell = table.cellAt(row, column)
-        block, cell_runs = cell.firstCursorPosition().block(), []
+        block = cell.firstCursorPosition().block()
+        cell_runs = []
         while block.isValid() and block.position() <= cell.lastPosition():
             cell_runs += [*_iter_runs(block), MarkdownRun(LINE_BREAK)]
             block = block.next()

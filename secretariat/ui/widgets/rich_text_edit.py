@@ -43,7 +43,8 @@ from secretariat.ui.widgets.rich_text_blocks import (
 )
 
 _TYPED_STYLE = re.compile(r"[-*•]|1\.|#{1,3}")
-_BOLD, _ITALIC = (Qt.Key.Key_G, Qt.Key.Key_B), (Qt.Key.Key_I,)
+_BOLD = (Qt.Key.Key_G, Qt.Key.Key_B)
+_ITALIC = (Qt.Key.Key_I,)
 _TABS = (Qt.Key.Key_Tab, Qt.Key.Key_Backtab)
 ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 
@@ -139,7 +140,8 @@ class RichTextEdit(QTextEdit):
         cursor = self.textCursor()
         if cursor.currentTable() is not None:
             return
-        runs, start = read_line(cursor.block()).runs, cursor.block().position()
+        runs = read_line(cursor.block()).runs
+        start = cursor.block().position()
         offset = cursor.position() - start
         cursor.beginEditBlock()
         cursor.setPosition(start)
@@ -163,8 +165,10 @@ class RichTextEdit(QTextEdit):
     def _nest_item(self, step: int) -> bool:
         """Move the current list item one level in (1) or out (-1). Return False if it cannot go there."""
         cursor = self.textCursor()
-        block, above = cursor.block(), cursor.block().previous()
-        number, depth = get_list_number(block), get_list_depth(block) + step
+        block = cursor.block()
+        above = cursor.block().previous()
+        number = get_list_number(block)
+        depth = get_list_depth(block) + step
         deepest = min(get_list_depth(above) + 1, MAX_LIST_DEPTH) if get_list_number(above) is not None else 0
         if number is None or depth < 0 or (step > 0 and depth > deepest):
             return False
@@ -256,7 +260,8 @@ class RichTextEdit(QTextEdit):
 
     def _handle_tab(self, event: QKeyEvent) -> bool:
         """Move between cells or nest a list item. Return False to let the key move the focus."""
-        cursor, is_forward = self.textCursor(), event.key() == Qt.Key.Key_Tab
+        cursor = self.textCursor()
+        is_forward = event.key() == Qt.Key.Key_Tab
         if event.modifiers() & Qt.KeyboardModifier.ControlModifier:
             return False
         moves = QTextCursor.MoveOperation
@@ -296,7 +301,8 @@ class RichTextEdit(QTextEdit):
             return True
         if table is not None:
             cell = table.cellAt(cursor)
-            row, column = cell.row() + 1, cell.column()
+            row = cell.row() + 1
+            column = cell.column()
             if row == table.rows():
                 table.appendRows(1)
             self.setTextCursor(table.cellAt(row, column).lastCursorPosition())

@@ -85,7 +85,8 @@ class ProgressStepper(QWidget):
         lefts: tuple[int, ...],
         shows_detail: bool,
     ) -> None:
-        left, after = lefts[index], lefts[index + 1]
+        left = lefts[index]
+        after = lefts[index + 1]
         disc = QRectF(left + 2, 2, 24, 24)
         pen_text = {"done": "on_accent", "current": "on_accent", "later": "text2"}[step.state]
         if step.state == "later":
@@ -117,7 +118,8 @@ class ProgressStepper(QWidget):
             small = look.font("small")
             painter.setFont(small)
             painter.setPen(look.color("accent_text" if step.state == "current" else "text2"))
-            text_width, detail_left = after - left - _DETAIL_AROUND, text_left
+            text_width = after - left - _DETAIL_AROUND
+            detail_left = text_left
             if is_alone:  # a narrow rail shows only the current step's detail, on the whole line
                 text_width = min(self.width(), QFontMetrics(small).horizontalAdvance(step.detail) + 2)
                 detail_left = min(text_left, self.width() - text_width)
@@ -125,7 +127,8 @@ class ProgressStepper(QWidget):
             painter.drawText(
                 QRect(detail_left, 26, text_width, look.px(18)), int(Qt.AlignmentFlag.AlignVCenter), elided
             )
-        start, end = text_left + name_width + 8, after - 6
+        start = text_left + name_width + 8
+        end = after - 6
         if index < len(self._steps) - 1 and end - start > 8:
             if step.state == "done":
                 painter.setPen(QPen(look.color("ok_fill"), 2))
@@ -203,11 +206,15 @@ class _TimelineCanvas(QWidget):
         look = theme.current()
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        body, small = look.font("bodym"), look.font("small")
-        whens, bodies, smalls = QFontMetrics(small), QFontMetrics(body), QFontMetrics(small)
+        body = look.font("bodym")
+        small = look.font("small")
+        whens = QFontMetrics(small)
+        bodies = QFontMetrics(body)
+        smalls = QFontMetrics(small)
         row_height = look.px(44)
         for index, item in enumerate(self.items):
-            top, first = index * row_height, look.px(20)
+            top = index * row_height
+            first = look.px(20)
             painter.setFont(small)
             painter.setPen(look.color("text2"))
             elided = whens.elidedText(item.when, Qt.TextElideMode.ElideRight, 72)

@@ -11,7 +11,8 @@ from PySide6.QtWidgets import QAbstractButton, QApplication, QLayout, QScrollAre
 
 from secretariat.ui import theme
 
-_RING_WIDTH, _CUSTOM_ORDER_PROPERTY = 2, "own_tab_order"
+_RING_WIDTH = 2
+_CUSTOM_ORDER_PROPERTY = "own_tab_order"
 _KEYS = (Qt.Key.Key_Tab, Qt.Key.Key_Backtab)
 
 
@@ -67,7 +68,8 @@ class TabKeyWatcher(QObject):
 
     def consume_press(self) -> bool:
         """Return whether the window's last event was a Tab press, and clear that flag."""
-        was_down, self._is_down = self._is_down, False
+        was_down = self._is_down
+        self._is_down = False
         return was_down
 
 

@@ -101,7 +101,8 @@ class CellPainter:
         if kind == "two_lines":
             second = column.second(row) if column.second else ""
             if second:
-                first_height, second_height = self._heights[1], self._heights[2]
+                first_height = self._heights[1]
+                second_height = self._heights[2]
                 start = top + (height - first_height - second_height - 1) // 2
                 self._paint_text(
                     painter, 1, self._text, text, left + lead, start, cell_width, first_height, column.alignment
@@ -126,7 +127,8 @@ class CellPainter:
             if name:
                 colour = theme.current().color(name)
         if not text and kind in ("amount", "number"):
-            text, colour = _EMPTY, self._faint
+            text = _EMPTY
+            colour = self._faint
         if text:
             self._paint_text(
                 painter,

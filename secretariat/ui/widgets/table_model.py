@@ -102,7 +102,8 @@ class TableSearch:
 
     def set_query(self, text: str) -> tuple[bool, bool]:
         """Set the search text; return (whether the words changed, whether they can only match fewer rows)."""
-        words, before = parse_search_terms(text), self.words
+        words = parse_search_terms(text)
+        before = self.words
         self.words = words
         return words != before, bool(before) and all(any(old in new for new in words) for old in before)
 
@@ -182,7 +183,9 @@ class TableSorter:
 
     def _sort_in_steps(self, column: TableColumn) -> Iterator[None]:
         """Compute a column's ascending order, and the number of leading rows that have a key."""
-        rows, orders, keys = self._rows, self._orders, list[Any]()
+        rows = self._rows
+        orders = self._orders
+        keys = list[Any]()
         key_of = column.sort or column.value
         key_cache = SortKeyCache(column)
         for start in range(0, len(rows), _SORT_STEP):
@@ -352,7 +355,8 @@ class RowTableModel(QAbstractTableModel):
     def update_rows(self, rows: Sequence[Any], indices: Sequence[int]) -> None:
         """Replace the rows, reprocessing only those at ``indices``; see :func:`find_updated_rows`."""
         self.beginResetModel()
-        self._rows, keys = tuple(rows), self._search.keys
+        self._rows = tuple(rows)
+        keys = self._search.keys
         if self._search_keys([rows[row_index] for row_index in indices]) != [keys[row_index] for row_index in indices]:
             self._search.set_keys(self._search_keys(rows))
         if self._filter_mask is not None:
@@ -388,7 +392,9 @@ class RowTableModel(QAbstractTableModel):
             first = self._search.find_first_screenful(pool)
             self._publish(first)
             if len(first) == FIRST_SCREEN:
-                self._pending, self._pending_offset, self._pending_matches = pool, 0, []
+                self._pending = pool
+                self._pending_offset = 0
+                self._pending_matches = []
                 self._search_timer.start()
         else:
             self._publish(self._search.find_matches(pool))
@@ -455,7 +461,8 @@ class RowTableModel(QAbstractTableModel):
         """Search one slice of the remaining rows, so that typing stays responsive."""
         if self._pending is None:
             return
-        start, self._pending_offset = self._pending_offset, self._pending_offset + _SLICE
+        start = self._pending_offset
+        self._pending_offset = self._pending_offset + _SLICE
         self._pending_matches += self._search.find_matches(self._pending[start : self._pending_offset])
         if self._pending_offset < len(self._pending):
             self._search_timer.start()
@@ -464,7 +471,9 @@ class RowTableModel(QAbstractTableModel):
 
     def _append_pending_matches(self) -> None:
         self._search_timer.stop()
-        matches, self._pending, self._pending_matches = self._pending_matches, None, []
+        matches = self._pending_matches
+        self._pending = None
+        self._pending_matches = []
         if len(matches) > len(self._shown):
             self.beginInsertRows(QModelIndex(), len(self._shown), len(matches) - 1)
             self._shown = matches

@@ -91,7 +91,8 @@ class TableSelectionState:
 
     def _select(self, lines: Sequence[int], selected: set[object], current: object) -> None:
         view = self._view
-        model, last = view.rows_model(), view.model().columnCount() - 1
+        model = view.rows_model()
+        last = view.model().columnCount() - 1
         selection = QItemSelection()
         start = previous = -2
         selected_lines = [line for line in lines if model.row_at(line).id in selected]  # type: ignore[union-attr]
@@ -110,14 +111,16 @@ class TableSelectionState:
         view.selectionModel().blockSignals(False)
 
 
-_MARKER_WIDTH, _FOCUS_WIDTH = 3, 2
+_MARKER_WIDTH = 3
+_FOCUS_WIDTH = 2
 
 
 class TablePainter:
     """Paint the visible rows of a table. ``hovered`` is the line under the mouse, or -1."""
 
     def __init__(self, view: RowTableView, lead: int) -> None:
-        self._view, self._lead = view, lead
+        self._view = view
+        self._lead = lead
         self._cells = CellPainter()
         self.hovered = -1
 
@@ -126,7 +129,8 @@ class TablePainter:
         view = self._view
         for changed in (self.hovered, line) if line != self.hovered else ():
             if changed >= 0:
-                top, height = view.rowViewportPosition(changed), view.rowHeight(changed)
+                top = view.rowViewportPosition(changed)
+                height = view.rowHeight(changed)
                 view.viewport().update(0, top, view.viewport().width(), height)
         self.hovered = line
 
@@ -136,8 +140,11 @@ class TablePainter:
 
     def paint(self, clip: QRect) -> None:
         """Paint the lines that intersect the viewport rectangle ``clip``."""
-        view, cells, look = self._view, self._cells, theme.current()
-        model, header = view.rows_model(), view.horizontalHeader()
+        view = self._view
+        cells = self._cells
+        look = theme.current()
+        model = view.rows_model()
+        header = view.horizontalHeader()
         cells.ratio = view.devicePixelRatioF()
         painter = QPainter(view.viewport())
         painter.fillRect(clip, look.color("surface"))
@@ -154,13 +161,17 @@ class TablePainter:
         width = view.viewport().width()
         line = view.rowAt(max(clip.top(), 0))
         count = model.rowCount()
-        current, has_focus = view.currentIndex().row(), view.hasFocus()
-        border, selected, hover = look.color("border"), look.color("selected"), look.color("hover")
+        current = view.currentIndex().row()
+        has_focus = view.hasFocus()
+        border = look.color("border")
+        selected = look.color("selected")
+        hover = look.color("hover")
         # Only whole lines are selected, so avoid Qt's slower check of every column.
         selected_ranges = [range(span.top(), span.bottom() + 1) for span in view.selectionModel().selection().toList()]
         has_ticks = not view.is_selection_unticked()
         while 0 <= line < count:
-            top, height = view.rowViewportPosition(line), view.rowHeight(line)
+            top = view.rowViewportPosition(line)
+            height = view.rowHeight(line)
             if top > clip.bottom():
                 break
             row = model.row_at(line)
@@ -216,7 +227,8 @@ class TableKeyboardSearch:
 
     def add(self, chars: str) -> None:
         """Append typed characters, and select the next row whose main column starts with the whole text."""
-        model, columns = self._view.rows_model(), self._view.shown_columns()
+        model = self._view.rows_model()
+        columns = self._view.shown_columns()
         if not columns:
             return
         main = next((column for column in columns if column.kind in ("strong", "two_lines")), columns[0])
@@ -297,7 +309,8 @@ class ColumnLayout(QObject):
             total = sum(self._columns[index].stretch for index in stretching)
             share = {index: int(spare * self._columns[index].stretch / total) for index in stretching}
             share[stretching[0]] += spare - sum(share.values())
-            spare, unclamped = 0, []
+            spare = 0
+            unclamped = []
             for index, more in share.items():
                 table_column = self._columns[index]
                 wanted = widths[index] + more
@@ -501,7 +514,9 @@ class RowTableView(QTableView):
         parent: QWidget | None = None,
     ) -> None:
         super().__init__(parent)
-        self._lead, self._keeps_ticks, self._several = lead, keeps_ticks, several
+        self._lead = lead
+        self._keeps_ticks = keeps_ticks
+        self._several = several
         self._row_height = row_height
         self._painter = TablePainter(self, lead)
         self._selection_state = TableSelectionState(self)
@@ -699,7 +714,8 @@ class RowTableView(QTableView):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Open on Enter, edit on F2, remove on Delete, tick on Space, and handle copying and navigation."""
-        key, row = event.key(), self.current_row()
+        key = event.key()
+        row = self.current_row()
         line = self.currentIndex().row()
         is_heading = line >= 0 and row is None
         if event.isAutoRepeat() and key in _ACTION_KEYS:

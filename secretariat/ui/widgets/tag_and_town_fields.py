@@ -81,13 +81,17 @@ class FlowLayout(QLayout):
     def _arrange(self, rect: QRect, *, moves: bool) -> int:
         margins = self.contentsMargins()
         inner = rect.adjusted(margins.left(), margins.top(), -margins.right(), -margins.bottom())
-        x, y, line_height = inner.x(), inner.y(), 0
+        x = inner.x()
+        y = inner.y()
+        line_height = 0
         for index, item in enumerate(self._items):
             if item.isEmpty():
                 continue
             hint = item.sizeHint()
             if x > inner.x() and x + hint.width() > inner.right() + 1:
-                x, y, line_height = inner.x(), y + line_height + self.spacing(), 0
+                x = inner.x()
+                y = y + line_height + self.spacing()
+                line_height = 0
             last = index == len(self._items) - 1
             takes_rest = last and isinstance(item.widget(), QLineEdit)
             width = max(hint.width(), inner.right() + 1 - x) if takes_rest else hint.width()
@@ -143,7 +147,8 @@ class TagsEdit(QFrame):
         for box in self._boxes:
             self._flow.removeWidget(box)
             box.deleteLater()
-        self._boxes, self._tags = [], []
+        self._boxes = []
+        self._tags = []
         for tag in tags:
             self._add(tag)
 
@@ -249,7 +254,9 @@ class CommuneCompleter(QObject):
 
     def __init__(self, postcode: QLineEdit, town: QLineEdit, towns_of: Callable[[str], Sequence[str]]) -> None:
         super().__init__(town)
-        self._postcode, self._town, self._towns_of = postcode, town, towns_of
+        self._postcode = postcode
+        self._town = town
+        self._towns_of = towns_of
         self._cleared_town = ""
         postcode.textEdited.connect(self._on_postcode_edited)
         # Queued, since the field opens its suggestions after this signal.
@@ -264,7 +271,8 @@ class CommuneCompleter(QObject):
 
     def get_hint(self) -> tuple[str, str] | None:
         """Return (state, message) listing the postcode's towns if the town is not among them, else None."""
-        towns, town = self._towns(), self._town.text().strip()
+        towns = self._towns()
+        town = self._town.text().strip()
         if not towns or (matches_any_town(town, towns) if town else not self._cleared_town):
             return None
         listed = ", ".join(towns[:_MAX_LISTED_TOWNS]) + ("…" if len(towns) > _MAX_LISTED_TOWNS else "")

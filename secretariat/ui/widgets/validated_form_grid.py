@@ -194,7 +194,8 @@ class FormWidget(QWidget):
         for index in range(COLUMNS):
             self._grid.setColumnStretch(index, 1)
             self._grid.setColumnMinimumWidth(index, 0)
-        self._grid_row, self._grid_column = 0, 0
+        self._grid_row = 0
+        self._grid_column = 0
         self._line_messages: QVBoxLayout | None = None
         self.sending = FormSubmission(self)
 
@@ -409,7 +410,9 @@ class FormWidget(QWidget):
             if key in values:
                 set_control_value(field.control, values[key])
             field.set_state("")
-        self._initial, self._conflict_messages, self._unconfirmed_conflicts = self.get_raw_input(), {}, {}
+        self._initial = self.get_raw_input()
+        self._conflict_messages = {}
+        self._unconfirmed_conflicts = {}
 
     def get_raw_input(self) -> dict[str, Any]:
         """Return the unparsed content of the fields as JSON-compatible values, for a draft."""
@@ -435,13 +438,16 @@ class FormWidget(QWidget):
 
     def flag_draft_conflicts(self) -> None:
         """Mark as errors, once, the fields in which a draft would overwrite a value saved since."""
-        edited, unseen, self._unconfirmed_conflicts = self.build_draft(), self._unconfirmed_conflicts, {}
+        edited = self.build_draft()
+        unseen = self._unconfirmed_conflicts
+        self._unconfirmed_conflicts = {}
         for key in unseen.keys() & edited.keys():
             self.set_error(key, _("{told}. Save again to replace it.", told=self._conflict_messages[key]))
 
     def restore_draft(self, draft: Mapping[str, Any]) -> None:
         """Restore a draft, with a warning on each field whose saved value changed since."""
-        before, recorded = draft.get(ORIGINAL_VALUES_KEY, {}), self.get_raw_input()
+        before = draft.get(ORIGINAL_VALUES_KEY, {})
+        recorded = self.get_raw_input()
         for key, value in draft.items():
             field = self.fields.get(key)
             if field is None:
@@ -592,4 +598,5 @@ class FormWidget(QWidget):
             self._line_messages = None
             self._grid_row += 1
         if self._grid_column:
-            self._grid_row, self._grid_column = self._grid_row + 1, 0
+            self._grid_row = self._grid_row + 1
+            self._grid_column = 0

@@ -15,7 +15,8 @@ from tests.helpers.cli.runner import Run
 
 
 def test_a_club_is_created_with_its_season_and_rates(run: Run, tmp_path: Path) -> None:
-    file, rates = tmp_path / "a.secretariat", ("--rate", "Normal=40,50", "--rate", "Couple=65/household")
+    file = tmp_path / "a.secretariat"
+    rates = ("--rate", "Normal=40,50", "--rate", "Couple=65/household")
     assert run("new", file, "--name", "Chorale", "--members", "persons", "--year-starts", "10", *rates).code == 0
     with closing(bootstrap.open_association(file, Settings())) as app, app.store.read() as unit:
         saved = [(rate.name, rate.amount, rate.is_per_household) for rate in load_rates(unit.session, app.today)]

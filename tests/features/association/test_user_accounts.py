@@ -131,8 +131,10 @@ def test_secretary_imports_members_without_payments_which_a_second_import_adds(
 
 
 def test_secretary_imports_tickets_without_payments_which_a_second_import_adds(app: Application) -> None:
-    event, lines = prepare_workshop(app), (HELLOASSO, ticket(1, "Eva Morel", "eva@example.org"))
-    before, app.store.role = count_transactions(app), Role.SECRETARIAT
+    event = prepare_workshop(app)
+    lines = (HELLOASSO, ticket(1, "Eva Morel", "eva@example.org"))
+    before = count_transactions(app)
+    app.store.role = Role.SECRETARIAT
     app.tickets.import_participants(build_list_import(event, *lines, records_payments=False))
     assert (len(app.events.registrations(event)), count_transactions(app)) == (1, before)
     app.store.role = Role.FULL
@@ -141,7 +143,8 @@ def test_secretary_imports_tickets_without_payments_which_a_second_import_adds(a
 
 
 def test_commands_use_the_remembered_person_or_the_option(run: Run, tmp_path: Path) -> None:
-    file, backup = tmp_path / "a.secretariat", tmp_path / "b.secretariat"
+    file = tmp_path / "a.secretariat"
+    backup = tmp_path / "b.secretariat"
     run("new", file, "--name", "Essai")
     assert run("--db", file, "users", "add", "Paul", "money").code == 0
     assert run("--db", file, "backup", backup).code == 0

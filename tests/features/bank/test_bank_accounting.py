@@ -441,10 +441,8 @@ def test_a_typed_expense_is_ticked_by_its_line_and_cannot_then_disagree_with_it(
 
 def test_a_transfer_keeps_the_other_accounts_tick_and_match_when_its_label_changes(app: Application) -> None:
     cash_id = next(row.id for row in app.ledger.accounts() if row.name == "Caisse")
-    splits, of_bank = (
-        (SplitDraft(Decimal(-300), account_id=account_id(app)),),
-        TransactionFilter(account_id=account_id(app)),
-    )
+    splits = (SplitDraft(Decimal(-300), account_id=account_id(app)),)
+    of_bank = TransactionFilter(account_id=account_id(app))
     transfer_id = app.ledger.save_transaction(SaveTransaction(account_id=cash_id, paid_on=THIRD, splits=splits))
     accept_first_proposals(app, *import_bank_lines(app, "05/05/2027;VERSEMENT ESPECES;;300,00"))
     (row,) = app.ledger.transactions(of_bank)

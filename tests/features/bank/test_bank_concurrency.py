@@ -22,7 +22,8 @@ def test_the_second_seat_waits_for_the_first_and_is_told_who_was_quicker(
     app: Application, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     prepare_with_dues(app)
-    rows, second = import_bank_lines(app, BRUME, CAILLOU), list[Future[Decimal]]()
+    rows = import_bank_lines(app, BRUME, CAILLOU)
+    second = list[Future[Decimal]]()
 
     def before_the_commit(unit: WriteUnit) -> None:
         second.append(pool.submit(accept_first_proposals, other, *rows))

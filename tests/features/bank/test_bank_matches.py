@@ -88,7 +88,8 @@ def test_a_batch_of_which_one_due_was_paid_meanwhile_records_nothing(app: Applic
 def test_a_payment_that_was_typed_before_is_matched_and_not_recorded_again(
     app: Application, members: dict[str, int]
 ) -> None:
-    payment_id, before = typed(app, members["Brume"]), app.dues.payments()
+    payment_id = typed(app, members["Brume"])
+    before = app.dues.payments()
     (row,) = import_bank_lines(app, BRUME)
     assert (row.is_certain, row.proposals[0].shares[0].transaction_id) == (True, payment_id)
     assert_undoable(app, lambda: accept_first_proposals(app, row))
@@ -132,11 +133,9 @@ def test_what_one_member_pays_too_much_is_its_credit(app: Application, members: 
 
 
 def test_shares_that_do_not_fit_are_refused(app: Application, members: dict[str, int]) -> None:
-    (row,), brume, caillou = (
-        import_bank_lines(app, "03/05/2027;VIR CASSIN;;1000,00"),
-        members["Brume"],
-        members["Caillou"],
-    )
+    (row,) = import_bank_lines(app, "03/05/2027;VIR CASSIN;;1000,00")
+    brume = members["Brume"]
+    caillou = members["Caillou"]
     other = BankLineShare(MatchKind.PAYMENT, Decimal(1000), transaction_id=typed(app, members["Nacelle"]))
     before = dump_tables(app.store)
     for shares, sentence in (

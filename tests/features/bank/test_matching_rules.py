@@ -29,7 +29,8 @@ from secretariat.features.bank.text import format_match_clue, format_match_proof
 from secretariat.features.ledger.rules import AccountKind, CategoryKey
 from tests.helpers.bank_year import CATEGORIES, SimulatedBankYear, score_matching
 
-MAY, IBAN = date(2027, 5, 20), "FR7630001007941234567890185"
+MAY = date(2027, 5, 20)
+IBAN = "FR7630001007941234567890185"
 MEMBERS = (
     MatchableMember(1, "Ardoise Cloud SAS", people=("Karim Khelifi",), identifiers=("karim@ardoise.example",)),
     MatchableMember(2, "Orme"),
@@ -211,10 +212,8 @@ def test_helloasso_is_certain_by_e_mail_and_amount_and_a_ticket_only_once() -> N
 
 @pytest.mark.parametrize("name", ["Fatou N’Dour", "Fatou Ndour", "Awa N’Dour", "Awa Ndour"])
 def test_a_place_is_proposed_however_the_bank_spells_the_name_and_is_never_certain(name: str) -> None:
-    context, called = (
-        MatchingContext(members=[MatchableMember(-1, name, is_member=False)], receivables=[place(-1, 15)]),
-        name.split()[0],
-    )
+    context = MatchingContext(members=[MatchableMember(-1, name, is_member=False)], receivables=[place(-1, 15)])
+    called = name.split()[0]
     for text, count in ((f"{called} NDOUR", 1), (f"N DOUR {called}", 1), (f"{called} NDOURA", 0), ("ALI NDOUR", 0)):
         proposals = propose_matches([line(f"VIR SEPA {text}", 15)], context)[1]
         assert [proposal.is_certain for proposal in proposals if proposal.score >= PROBABLE_SCORE] == [False] * count, (

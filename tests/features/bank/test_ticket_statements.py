@@ -163,7 +163,8 @@ def test_who_is_made_anonymous_is_in_no_file_of_a_site(
 )
 def test_a_line_is_what_was_paid_for_its_ticket(app: Application, price: str, more: dict[str, str], paid: int) -> None:
     """With its options, less its promo code, which is taken off once; and so is its refund."""
-    event_id, sold = prepare_workshop(app), ticket(7, "Karim Khelifi", "karim@courriel.example", price, **more)
+    event_id = prepare_workshop(app)
+    sold = ticket(7, "Karim Khelifi", "karim@courriel.example", price, **more)
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, ORDER[0], sold))
     lines = banked(app, ORDER[0], sold)
     assert [(match_row.line.amount, match_row.is_certain) for match_row in lines] == [(45, True), (paid, True)]

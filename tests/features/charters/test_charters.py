@@ -113,7 +113,8 @@ def test_a_charter_of_184_members_passes_to_its_second_version(app: Application)
 
 def test_a_correction_is_no_version_and_a_version_is_undone_in_one_step(app: Application) -> None:
     """NET-42"""
-    ids, charter = add_newsletter_readers(app), write(app)
+    ids = add_newsletter_readers(app)
+    charter = write(app)
     sign(app, charter, ids[WOMAN])
     write(app, charter, text="Nous payons à l’heure.", dated_on=FIRST, is_correction=True)
     assert [edition.text for edition in app.service(ChartersService).charters()[0].editions] == [
@@ -138,7 +139,8 @@ def test_two_seats_do_not_make_the_same_version_twice(app: Application) -> None:
 
 
 def test_signatories_are_counted_as_they_were_on_a_day(app: Application) -> None:
-    ids, charter = add_newsletter_readers(app), write(app)
+    ids = add_newsletter_readers(app)
+    charter = write(app)
     sign(app, charter, ids[WOMAN], signed_on=date(2026, 3, 1))
     sign(app, charter, ids[MAN], signed_on=date(2026, 9, 1))
     resign_member(app, ids[MAN], date(2026, 12, 1))
@@ -155,7 +157,8 @@ def test_signatories_are_counted_as_they_were_on_a_day(app: Application) -> None
 
 
 def test_who_withdrew_is_neither_published_nor_asked_and_may_sign_again(app: Application) -> None:
-    ids, charter = add_newsletter_readers(app), write(app)
+    ids = add_newsletter_readers(app)
+    charter = write(app)
     app.service(ChartersService).withdraw(
         WithdrawSignature(id=sign(app, charter, ids[WOMAN], is_public=True), withdrawn_on=date(2027, 3, 1))
     )
@@ -175,8 +178,11 @@ def test_who_withdrew_is_neither_published_nor_asked_and_may_sign_again(app: App
 
 
 def test_what_cannot_have_happened_is_refused_where_it_was_typed(app: Application) -> None:
-    ids, charter = add_newsletter_readers(app), write(app)
-    kept, later, charters = sign(app, charter, ids[WOMAN]), TODAY + timedelta(days=1), app.service(ChartersService)
+    ids = add_newsletter_readers(app)
+    charter = write(app)
+    kept = sign(app, charter, ids[WOMAN])
+    later = TODAY + timedelta(days=1)
+    charters = app.service(ChartersService)
     together = {"pledge_id": charter, "signed_on": TODAY}
     wrong: list[tuple[str, str, Callable[[], object]]] = [
         ("title", "titre", lambda: write(app, title=" ")),
@@ -289,7 +295,8 @@ def test_a_person_signs_a_manifesto_with_express_consent_and_can_be_erased(app: 
 
 def test_only_what_was_allowed_is_published(app: Application, tmp_path: Path) -> None:
     """NET-43: on the wall and for the site alike, in the order of names without their legal form."""
-    ids, text = add_newsletter_readers(app), write(app, is_open=True)
+    ids = add_newsletter_readers(app)
+    text = write(app, is_open=True)
     sign(app, text, ids[WOMAN], signer="Claire Aubert", capacity="gérante", is_public=True, is_signer_public=True)
     sign(app, text, ids[MAN], signer="Hugo Odin", is_public=True)
     sign(app, text, ids[PAPER], signer="Paul Orme")
@@ -330,7 +337,8 @@ def test_a_long_wall_loses_no_name(app: Application) -> None:
 def test_the_threshold_of_the_hatvp_is_warned_of_at_eight_and_passed_at_eleven(app: Application) -> None:
     """NET-44"""
     add_newsletter_readers(app)
-    manifesto, seen = write(app, kind=CharterKind.MANIFESTO), []
+    manifesto = write(app, kind=CharterKind.MANIFESTO)
+    seen = []
     for rank in range(11):
         last = app.service(ChartersService).record_approach(
             RecordLobbyingApproach(pledge_id=manifesto, made_on=TODAY, made_by="Léa", official=str(rank))
@@ -343,8 +351,10 @@ def test_the_threshold_of_the_hatvp_is_warned_of_at_eight_and_passed_at_eleven(a
 
 
 def test_a_leave_that_was_taken_back_in_the_record_ends_the_publication(app: Application) -> None:
-    ids, text = add_newsletter_readers(app), write(app)
-    early, _late = sign(app, text, ids[WOMAN], is_public=True), sign(app, text, ids[MAN], is_public=True)
+    ids = add_newsletter_readers(app)
+    text = write(app)
+    early = sign(app, text, ids[WOMAN], is_public=True)
+    _late = sign(app, text, ids[MAN], is_public=True)
     with app.store.write("Sample") as unit:
         for name, day in ((WOMAN, TODAY), (MAN, FIRST)):
             unit.session.execute(delete(Consent).filter_by(party_id=ids[name], purpose=Purpose.PUBLICATION))

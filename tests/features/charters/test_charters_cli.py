@@ -34,7 +34,8 @@ def test_the_charter_of_the_demonstration_is_counted_asked_and_published(run: Ru
 def test_a_text_is_added_signed_by_a_stranger_corrected_and_given_a_version(
     run: Run, demo: Path, tmp_path: Path
 ) -> None:
-    charters, file = partial(run, "--db", demo, "pledges"), tmp_path / "texte.txt"
+    charters = partial(run, "--db", demo, "pledges")
+    file = tmp_path / "texte.txt"
     file.write_text("Nous demandons un train.", encoding="utf-8")
     assert charters("add", "Appel du rail", file, "--kind", "manifesto").code == 0
     assert json.loads(charters("sign", "rail", "--name", "Club du Port", "--json").out)["signatories"] == 1

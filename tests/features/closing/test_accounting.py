@@ -66,7 +66,8 @@ from tests.helpers.tables import assert_undoable, dump_tables
 
 pytestmark = pytest.mark.both_databases
 
-JUNE, JANUARY = date(2027, 6, 1), date(2028, 1, 12)
+JUNE = date(2027, 6, 1)
+JANUARY = date(2028, 1, 12)
 on_a_file = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 
 
@@ -105,7 +106,8 @@ def test_calls_transfers_cheques_their_deposit_slip_and_a_bounce_are_the_usual_e
     """Domain 5.1."""
     members = prepare_with_dues(app)
     pay(app, members["Nacelle"], 1000)
-    first, second = cheque(app, members["Brume"], 600), cheque(app, members["Caillou"], 300)
+    first = cheque(app, members["Brume"], 600)
+    second = cheque(app, members["Caillou"], 300)
     set_clock_date(clock, date(2027, 6, 3))
     app.dues.create_deposit_slip((first, second))
     set_clock_date(clock, JANUARY)
@@ -157,7 +159,8 @@ def test_tv_cot_03_tax_is_collected_when_it_is_added_or_invoiced_and_goes_with_i
 ) -> None:
     members = prepare_with_dues(app)
     add_invoicing_details(app)
-    (brume,), (caillou,) = app.dues.member_dues(members["Brume"]), app.dues.member_dues(members["Caillou"])
+    (brume,) = app.dues.member_dues(members["Brume"])
+    (caillou,) = app.dues.member_dues(members["Caillou"])
     app.dues.add_due_lines(AddDueLines(id=brume.id, version=brume.version, vat_rate=Decimal(20)))
     _same, invoice = app.service(InvoicesService).issue_invoices(
         IssueInvoices(due_ids=(brume.id, caillou.id), taxation=Taxation.VAT)
@@ -214,7 +217,8 @@ def test_there_is_a_fec_of_a_whole_year_with_a_siren_and_else_a_workbook(app: Ap
         "Journal des écritures.xlsx",
     )
     with app.store.write("From September") as unit:
-        unit.get(Association, 1).year_kind, unit.get(Association, 1).year_start_month = MembershipYearKind.FIXED, 9
+        unit.get(Association, 1).year_kind = MembershipYearKind.FIXED
+        unit.get(Association, 1).year_start_month = 9
     assert journal(app.closing.accounts().span) == "751437872FEC20270831.txt"
     assert list(files_in(tmp_path / "a.zip")) == ["0 Synthèse.pdf", "751437872FEC20270831.txt"]
 
@@ -276,7 +280,9 @@ def test_stopped_or_refused_by_the_disk_it_leaves_no_half_file_and_no_trace(
     app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     prepare_with_dues(app)
-    folder, before, progress = tmp_path / "clé", dump_tables(app.store), Progress()
+    folder = tmp_path / "clé"
+    before = dump_tables(app.store)
+    progress = Progress()
     folder.mkdir()
     (folder / "a.zip").write_bytes(b"before")
     progress.cancel()
@@ -427,7 +433,8 @@ def test_what_is_missing_is_told_until_it_is_seen_to(app: Application, clock: Fi
 
 def test_the_book_is_compared_with_the_balance_of_the_statement(app: Application) -> None:
     members = prepare_with_dues(app)
-    bank, service = open_account(app, "Banque", AccountKind.BANK, 8000), app.service(BankService)
+    bank = open_account(app, "Banque", AccountKind.BANK, 8000)
+    service = app.service(BankService)
     pay(app, members["Brume"], 600, date(2027, 3, 1))
     pay(app, members["Caillou"], 300, date(2027, 5, 19))
     lines = ("02/03/2027;VIR ATELIER BRUME;600,00;8600,00", "20/05/2027;VIR CAILLOU ET FILS;300,00;8900,00")
@@ -446,7 +453,8 @@ def test_the_book_is_compared_with_the_balance_of_the_statement(app: Application
 
 @on_a_file
 def test_each_invoice_and_credit_note_of_one_day_has_its_entry(app: Application, tmp_path: Path) -> None:
-    members, service = prepare_with_dues(app), app.service(InvoicesService)
+    members = prepare_with_dues(app)
+    service = app.service(InvoicesService)
     add_invoicing_details(app)
     (due,) = app.dues.member_dues(members["Caillou"])
     for is_still_owed in (True, False):

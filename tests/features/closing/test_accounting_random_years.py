@@ -55,7 +55,9 @@ from tests.helpers.tables import dump_tables
 pytestmark = [pytest.mark.slow, long_timeout]
 
 DUES_OF_A_YEAR = Decimal(2100)
-CHEQUE, CASH, TRANSFER = PaymentMethod.CHEQUE, PaymentMethod.CASH, PaymentMethod.TRANSFER
+CHEQUE = PaymentMethod.CHEQUE
+CASH = PaymentMethod.CASH
+TRANSFER = PaymentMethod.TRANSFER
 
 
 class Movement(NamedTuple):
@@ -105,14 +107,18 @@ class Treasurer:
     """Do anything on any date, and note in ``notes`` what was accepted."""
 
     def __init__(self, app: Application, chance: Random) -> None:
-        self.app, self.chance, self.notes = app, chance, Notebook()
+        self.app = app
+        self.chance = chance
+        self.notes = Notebook()
         self.members = list(prepare_with_dues(app).values())[:3]
-        self.accepted, self.locked_out = Counter[str](), 0
+        self.accepted = Counter[str]()
+        self.locked_out = 0
         sample.add_invoicing_details(app)
         self.bank = self.open_account("Banque", AccountKind.BANK, 8000)
         self.savings = self.open_account("Livret", AccountKind.SAVINGS, 3000)
         by_kind = {row.kind: row.id for row in app.ledger.accounts()}
-        self.cash, self.in_hand = by_kind[AccountKind.CASH], by_kind[AccountKind.CHEQUES]
+        self.cash = by_kind[AccountKind.CASH]
+        self.in_hand = by_kind[AccountKind.CHEQUES]
         self.categories = app.ledger.categories()
         self.gifts = next(row.id for row in self.categories if row.key is CategoryKey.GIFTS)
         self.actions = [getattr(self, name) for name in dir(self) if name.startswith("do_")]
@@ -129,9 +135,11 @@ class Treasurer:
 
     def work(self) -> None:
         """Do one action, sometimes undo and redo it, and compare the accounts with the notes."""
-        action, is_undone = self.chance.choice(self.actions), self.chance.random() < 0.25
+        action = self.chance.choice(self.actions)
+        is_undone = self.chance.random() < 0.25
         is_undone = is_undone and action != self.do_credit_invoice  # a credit note is final
-        notes, last_entry = deepcopy(self.notes), self.app.history(limit=1)[0].id
+        notes = deepcopy(self.notes)
+        last_entry = self.app.history(limit=1)[0].id
         before = self._read_balances() if is_undone else None
         if self.attempt(action) and is_undone and self._count_entries_since(last_entry) == 1:
             after = self._read_balances()
@@ -207,20 +215,27 @@ class Treasurer:
         cheque = self.notes.payments[id_]
         if cheque.account_id is None:
             self._note(id_, self.app.today, self.in_hand, cheque.amount, cheque.gift)
-        cheque.account_id, cheque.on = self.bank, self.app.today
+        cheque.account_id = self.bank
+        cheque.on = self.app.today
         return cheque
 
     # Payments
 
     def do_pay(self) -> None:
         """Receive dues, with any excess as a credit, or as a gift of a known amount."""
-        method, day, amount = self.chance.choice((CHEQUE, CHEQUE, CASH, TRANSFER)), self._day(), self._amount()
-        is_held, gift = method is CHEQUE and self.chance.random() < 0.3, ZERO
+        method = self.chance.choice((CHEQUE, CHEQUE, CASH, TRANSFER))
+        day = self._day()
+        amount = self._amount()
+        is_held = method is CHEQUE and self.chance.random() < 0.3
+        gift = ZERO
         values: dict[str, Any] = {"keep_credit": True}
         party_id = self.chance.choice((*self.members, None))
         if self.chance.random() < 0.3 and (owed := self._receivable(ReceivableKind.DUE)).balance > 0:
-            party_id, gift, part = owed.party_id, amount, min(owed.balance, self._amount())
-            values, amount = {"allocation": {owed.id: part}, "rest_category": self.gifts}, part + gift
+            party_id = owed.party_id
+            gift = amount
+            part = min(owed.balance, self._amount())
+            values = {"allocation": {owed.id: part}, "rest_category": self.gifts}
+            amount = part + gift
         kept = day + timedelta(days=15) if is_held else None
         id_ = pay(
             self.app, party_id, amount, day, payer="Untel", method=method, deposit_from=kept, is_another=True, **values
@@ -234,8 +249,10 @@ class Treasurer:
         del self.notes.payments[id_]
 
     def do_bounce(self) -> None:
-        row, ending = self._payment(), self.chance.choice(list(PaymentReversal))
-        payment, refunds = self.notes.payments[row.id], [(refund.refunded_on, refund.amount) for refund in row.refunds]
+        row = self._payment()
+        ending = self.chance.choice(list(PaymentReversal))
+        payment = self.notes.payments[row.id]
+        refunds = [(refund.refunded_on, refund.amount) for refund in row.refunds]
         day = max(self._day(), payment.on, *(on for on, _amount in refunds))
         command = commands.CancelPayment(id=row.id, version=row.version, reason="Impayé", ended_on=day, ending=ending)
         self.app.dues.cancel_payment(command)
@@ -245,7 +262,9 @@ class Treasurer:
         del self.notes.payments[row.id]
 
     def do_refund(self) -> None:
-        row, day, method = self._payment(lambda row: row.credit), self._day(), self.chance.choice((CASH, TRANSFER))
+        row = self._payment(lambda row: row.credit)
+        day = self._day()
+        method = self.chance.choice((CASH, TRANSFER))
         amount = min(row.credit, self._amount())
         command = commands.RefundCredit(id=row.id, version=row.version, refunded_on=day, amount=amount, method=method)
         refund_id = self.app.dues.refund_credit(command)
@@ -257,7 +276,8 @@ class Treasurer:
         self.notes.strike(refund_id)
 
     def do_share_credit(self) -> None:
-        row, due = self._payment(lambda row: row.credit), self._receivable(ReceivableKind.DUE)
+        row = self._payment(lambda row: row.credit)
+        due = self._receivable(ReceivableKind.DUE)
         parts = {due.id: min(row.credit, due.balance)}
         command = commands.AllocatePaymentCredit(id=row.id, version=row.version, allocation=parts)
         self.app.dues.allocate_payment_credit(command)
@@ -266,7 +286,8 @@ class Treasurer:
         self.app.dues.use_credit(self.chance.choice(self.members))
 
     def do_assign(self) -> None:
-        row, party_id = self._payment(), self.chance.choice(self.members)
+        row = self._payment()
+        party_id = self.chance.choice(self.members)
         self.app.dues.assign_payment(commands.AssignPayment(id=row.id, version=row.version, party_id=party_id))
 
     def do_make_slip(self) -> None:
@@ -296,7 +317,8 @@ class Treasurer:
     # What is owed
 
     def do_adjust_due(self) -> None:
-        due, amount = self._receivable(ReceivableKind.DUE, is_open=False), self._amount(1500)
+        due = self._receivable(ReceivableKind.DUE, is_open=False)
+        amount = self._amount(1500)
         values = {"amount": amount, "reason": "Accord", "keep_credit": self.chance.random() < 0.5}
         self.app.dues.adjust_due(commands.AdjustDue(id=due.id, version=due.version, **values))
         self.notes.billed.append((self.app.today, amount - due.amount))
@@ -307,7 +329,8 @@ class Treasurer:
         self.notes.billed.append((self.app.today, -due.amount))
 
     def do_sell_or_owe(self) -> None:
-        category, day = self.chance.choice(self.categories), self._day()
+        category = self.chance.choice(self.categories)
+        day = self._day()
         amount = self._amount() * (1 if category.kind is CategoryKind.INCOME else -1)
         values = {"party_id": self.chance.choice((*self.members, None)), "counterparty": "Untel", "description": "Dû"}
         self.app.ledger.save_receivable(SaveReceivable(called_on=day, amount=amount, category_id=category.id, **values))
@@ -319,7 +342,9 @@ class Treasurer:
 
     def do_settle(self) -> None:
         """Receive or pay all or half of a sale, a bill or a claim."""
-        row, day, method = self._receivable(ReceivableKind.OTHER), self._day(), self.chance.choice((CHEQUE, TRANSFER))
+        row = self._receivable(ReceivableKind.OTHER)
+        day = self._day()
+        method = self.chance.choice((CHEQUE, TRANSFER))
         amount = self.chance.choice((row.balance, round(row.balance / 2, 2)))
         command = SaveTransaction(
             paid_on=day, splits=(SplitDraft(amount, row.id),), party_id=row.party_id, method=method
@@ -335,19 +360,22 @@ class Treasurer:
         self.app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(row.id,), taxation=Taxation.VAT))
 
     def do_credit_invoice(self) -> None:
-        service, is_still_owed = self.app.service(InvoicesService), self.chance.random() < 0.6
+        service = self.app.service(InvoicesService)
+        is_still_owed = self.chance.random() < 0.6
         invoice = self._choose(row for row in service.invoices().rows if row.is_active)
         service.credit_invoice(CreditInvoice(id=invoice.id, reason="Erreur", is_still_owed=is_still_owed))
         self.notes.billed.append((self.app.today, ZERO if is_still_owed else -invoice.total))
 
     def do_sell_ticket(self) -> None:
-        price, held_on = self._amount(40), self.app.today + timedelta(days=self.chance.choice((1, 40)))
+        price = self._amount(40)
+        held_on = self.app.today + timedelta(days=self.chance.choice((1, 40)))
         event_id = self.app.events.create_event(draft(f"Atelier {price}", held_on, guest_price=price))
         self.app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
         self.notes.billed.append((self.app.today, price))
 
     def do_pay_or_cancel_ticket(self) -> None:
-        row, day = self._receivable(ReceivableKind.TICKET), self._day()
+        row = self._receivable(ReceivableKind.TICKET)
+        day = self._day()
         (registration,) = self.app.events.registrations(row.event_id or 0)
         if self.chance.random() < 0.3:
             self.app.events.cancel_registration(registration.id)
@@ -357,7 +385,9 @@ class Treasurer:
         self._note(("ticket", row.id), day, self.cash, row.balance)
 
     def do_win_grant(self) -> None:
-        service, day, amount = self.app.service(GrantsService), self._day(), self._amount(5000)
+        service = self.app.service(GrantsService)
+        day = self._day()
+        amount = self._amount(5000)
         command = SaveGrant(funder="Région", action=f"Action {amount}", asked=amount, year_from=day.year)
         service.record_decision(
             RecordGrantDecision(subsidy_id=service.save_grant(command), done_on=day, granted=amount)
@@ -366,7 +396,8 @@ class Treasurer:
         self.notes.billed.append((max(day, open_on), amount))  # a notice says so
 
     def do_receive_grant(self) -> None:
-        row, day = self._receivable(ReceivableKind.GRANT), self._day()
+        row = self._receivable(ReceivableKind.GRANT)
+        day = self._day()
         amount = min(row.balance, self._amount(3000))
         command = SaveGrantInstalment(subsidy_id=row.grant_id or 0, amount=amount, done_on=day, is_another=True)
         self.app.service(GrantsService).save_instalment(command)
@@ -377,7 +408,9 @@ class Treasurer:
     def do_record(self, **corrected: Any) -> None:
         """Record an income, an expense or a transfer."""
         own, other = self.chance.sample((self.bank, self.savings, self.cash), 2)
-        day, amount, category = self._day(), self._amount(), self.chance.choice(self.categories)
+        day = self._day()
+        amount = self._amount()
+        category = self.chance.choice(self.categories)
         amount *= 1 if category.kind is CategoryKind.INCOME else -1
         is_transfer = self.chance.random() < 0.3
         split = SplitDraft(amount, account_id=other) if is_transfer else SplitDraft(amount, category_id=category.id)
@@ -437,8 +470,10 @@ def sum_held(report: FinancialReport) -> Decimal:
 
 
 def assert_report_adds_up(app: Application, year: int, basis: AccountingBasis, notes: Notebook | None) -> None:
-    report, before = app.ledger.report(year, basis), app.ledger.report(year - 1, basis)
-    period, moved = report.period, sum(row.closing - row.opening for row in report.accounts)
+    report = app.ledger.report(year, basis)
+    before = app.ledger.report(year - 1, basis)
+    period = report.period
+    moved = sum(row.closing - row.opening for row in report.accounts)
     assert report.result == moved - (sum_held(report) - sum_held(before))
 
     def sum_filter(**chosen: Any) -> Decimal:
@@ -473,7 +508,8 @@ def assert_fec_agrees(app: Application, span: AccountingPeriod, archive: Path) -
     report = app.ledger.report(span.first_on.year, accounts.basis)
     app.closing.export_archive(archive, span, [AccountingDocumentKind.JOURNAL])
     rows = sample.fec_rows(sample.files_in(archive)[f"751437872FEC{span.last_on:%Y%m%d}.txt"])
-    by_entry, by_number = Counter[str](), Counter[str]()
+    by_entry = Counter[str]()
+    by_number = Counter[str]()
     for row in rows:
         by_entry[row["EcritureNum"]] += row["net"]
         by_number[row["CompteNum"]] += row["net"]
@@ -500,7 +536,8 @@ def test_generated_years_add_up_everywhere_and_locked_figures_stay(
 ) -> None:
     path = shutil.copy(empty_file, tmp_path / "years.secretariat")
     app = Application(Store.open(path, clock=clock, workstation="seat-1"))
-    treasurer, locked = Treasurer(app, Random(seed)), dict[AccountingPeriod, object]()
+    treasurer = Treasurer(app, Random(seed))
+    locked = dict[AccountingPeriod, object]()
 
     def work_until(last_on: date, days: int) -> None:
         while app.today <= last_on:

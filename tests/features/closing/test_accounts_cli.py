@@ -19,7 +19,8 @@ def test_a_year_is_shown_given_locked_and_unlocked(run: Run, demo: Path, tmp_pat
         return json.loads(ran.out)
 
     year = max(row["year"] for row in run_json("debts")) - 1
-    shown, lines = run_json("accounts", "show", "--year", year), run_json("accounts", "journal", "--year", year)
+    shown = run_json("accounts", "show", "--year", year)
+    lines = run_json("accounts", "journal", "--year", year)
     owed = sum(Decimal(row["balance"]) for row in run_json("debts", "--on", f"31/12/{year}"))
     assert (shown["last_on"], shown["lock"], Decimal(shown["totals"][-1]["amount"])) == (f"{year}-12-31", None, owed)
     assert sum(Decimal(row["debit"]) - Decimal(row["credit"]) for row in lines if row["account"] == "411000") == owed

@@ -54,7 +54,9 @@ from tests.helpers.tables import dump_tables
 
 pytestmark = pytest.mark.both_databases
 
-JUNE, YEAR_END, TODAY = date(2027, 6, 1), date(2027, 12, 31), date(2028, 1, 20)
+JUNE = date(2027, 6, 1)
+YEAR_END = date(2027, 12, 31)
+TODAY = date(2028, 1, 20)
 JANUARY = datetime(2028, 1, 20, 9, tzinfo=ZoneInfo("Europe/Paris"))
 NO_FIGURES = {
     "activity_price",
@@ -252,7 +254,8 @@ def test_no_amount_and_no_day_of_any_table_moves_and_no_row_goes(app: Applicatio
     pay(app, prepare_with_dues(app)["Caillou"], "300")
     save_opening(app, 100, JUNE)
     with app.store.write("All") as unit:
-        one, dates = Decimal(1), {"issued_on": JUNE, "due_on": JUNE}
+        one = Decimal(1)
+        dates = {"issued_on": JUNE, "due_on": JUNE}
         unit.add(ReceivableAdjustment(receivable_id=1, kind=AdjustmentKind.COMPLEMENT, amount=one, noted_on=JUNE))
         unit.add(Instalment(due_id=1, due_on=JUNE, amount=one, agreed_on=JUNE))
         amounts = {"net": one, "tax": one, "taxation": Taxation.VAT}
@@ -304,7 +307,8 @@ def test_a_sale_paid_in_a_locked_year_and_dated_after_it_keeps_its_category(
 ) -> None:
     prepare_with_dues(app)
     clock.instant = JANUARY
-    sales, services = find_category(app, CategoryKey.SALES), find_category(app, CategoryKey.SERVICES)
+    sales = find_category(app, CategoryKey.SALES)
+    services = find_category(app, CategoryKey.SERVICES)
     sale = SaveReceivable(called_on=TODAY, amount=Decimal(50), category_id=sales, description="Stage", counterparty="X")
     id_ = app.ledger.save_receivable(sale)
     app.ledger.save_transaction(SaveTransaction(paid_on=JUNE, splits=(SplitDraft(Decimal(20), id_),)))

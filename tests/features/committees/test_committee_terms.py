@@ -95,7 +95,8 @@ def test_a_co_option_waits_for_the_assembly_until_it_is_ratified(app: Applicatio
 def test_an_organisation_and_a_group_hold_no_more_seats_than_the_statutes_allow(app: Application) -> None:
     board = create_board(app)
     group = company(app, "Groupe")
-    first, second = company(app, "Filiale A", group), company(app, "Filiale B", group)
+    first = company(app, "Filiale A", group)
+    second = company(app, "Filiale B", group)
     add_mandate(app, board, person(app, "Ali Zeller"), organisation_id=first)
     with pytest.raises(SeatLimitExceededError, match="Filiale A"):
         add_mandate(app, board, person(app, "Zoé Abel"), organisation_id=first)
@@ -179,7 +180,8 @@ def test_the_page_of_a_board_takes_as_many_statements_whatever_its_size(app: App
 
 def test_who_presided_in_2018_is_still_known(app: Application) -> None:
     board = create_board(app)
-    old, new = person(app, "Odile Ray", civility="Mme"), person(app, "Ali Zeller", civility="M.")
+    old = person(app, "Odile Ray", civility="Mme")
+    new = person(app, "Ali Zeller", civility="M.")
     add_mandate(app, board, old, date(2016, 6, 1), ended_on=date(2020, 6, 1), function=MandateFunction.PRESIDENT)
     add_mandate(app, board, new, date(2020, 6, 1), function=MandateFunction.PRESIDENT)
     then = [row for row in app.committees.mandates(board, on=date(2018, 7, 1)) if row.is_sitting]
@@ -257,7 +259,8 @@ def test_the_list_for_the_prefecture_holds_every_person_and_what_is_asked(app: A
 
 def test_co_presidents_sign_jointly_and_the_list_of_officers_says_so(app: Application, tmp_path: Path) -> None:
     board = create_board(app)
-    first, second = person(app, "Odile Ray", civility="Mme"), person(app, "Ali Zeller", civility="M.")
+    first = person(app, "Odile Ray", civility="Mme")
+    second = person(app, "Ali Zeller", civility="M.")
     one = add_mandate(
         app, board, first, date(2027, 5, 17), function=MandateFunction.CO_PRESIDENT, signature=SignaturePower.JOINT
     )
@@ -287,7 +290,8 @@ def test_co_presidents_sign_jointly_and_the_list_of_officers_says_so(app: Applic
 
 def test_hours_are_given_to_a_body_an_event_or_a_task_and_summed_by_member(app: Application) -> None:
     board = create_board(app)
-    ali, member = person(app, "Ali Zeller"), company(app, "Abeille")
+    ali = person(app, "Ali Zeller")
+    member = company(app, "Abeille")
 
     def save(minutes: int, on: date, **more: object) -> int:
         values: dict[str, object] = {"person_id": ali, "given_on": on, "minutes": minutes, **more}
@@ -323,7 +327,8 @@ def test_many_hours_are_taken_over_in_one_step(app: Application) -> None:
 
 def test_hours_given_to_an_event_count_with_those_given_to_a_body(app: Application) -> None:
     board = create_board(app)
-    ali, member = person(app, "Ali Zeller"), company(app, "Abeille")
+    ali = person(app, "Ali Zeller")
+    member = company(app, "Abeille")
     event = app.events.create_event(
         CreateEvent(
             title="Salon", starts_on=date(2027, 5, 12), starts=time(9), ends_on=date(2027, 5, 12), ends=time(18)

@@ -59,14 +59,16 @@ def test_every_action_on_bodies_and_mandates_is_undoable(app: Application) -> No
 
 
 def test_a_person_sits_only_once_in_a_body_at_a_date(app: Application) -> None:
-    board, person = add_board(app), add_person(app, "Hélène Fournier")
+    board = add_board(app)
+    person = add_person(app, "Hélène Fournier")
     add_mandate(app, board, person, planned_end_on=date(2027, 6, 18))
     with pytest.raises(OverlappingMandateError, match="Hélène Fournier"):
         add_mandate(app, board, person, starts_on=date(2026, 6, 1), function=MandateFunction.TREASURER)
 
 
 def test_a_mandate_typed_under_the_wrong_body_goes_to_the_right_one(app: Application) -> None:
-    board, person = add_board(app), add_person(app, "Hélène Fournier")
+    board = add_board(app)
+    person = add_person(app, "Hélène Fournier")
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
     mandate = add_mandate(app, board, person)
     add_mandate(app, bureau, person, mandate_id=mandate)
@@ -74,7 +76,8 @@ def test_a_mandate_typed_under_the_wrong_body_goes_to_the_right_one(app: Applica
 
 
 def test_a_person_may_be_elected_again_on_the_day_the_mandate_ends(app: Application) -> None:
-    board, person = add_board(app), add_person(app, "Hélène Fournier")
+    board = add_board(app)
+    person = add_person(app, "Hélène Fournier")
     add_mandate(app, board, person, planned_end_on=date(2027, 6, 17))
     add_mandate(app, board, person, starts_on=date(2027, 6, 17))
     assert [row.starts_on for row in app.committees.mandates(board, on=date(2028, 1, 1)) if row.is_sitting] == [
@@ -83,7 +86,8 @@ def test_a_person_may_be_elected_again_on_the_day_the_mandate_ends(app: Applicat
 
 
 def test_a_person_may_sit_in_two_bodies(app: Application) -> None:
-    board, person = add_board(app), add_person(app, "Hélène Fournier")
+    board = add_board(app)
+    person = add_person(app, "Hélène Fournier")
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
     add_mandate(app, board, person)
     add_mandate(app, bureau, person)
@@ -105,7 +109,8 @@ def test_several_persons_hold_the_same_function_and_titles_are_printed_as_given(
 
 
 def test_who_no_longer_sits_is_counted_no_more_but_still_listed(app: Application) -> None:
-    board, person = add_board(app), add_person(app, "Hélène Fournier")
+    board = add_board(app)
+    person = add_person(app, "Hélène Fournier")
     mandate = add_mandate(app, board, person)
     assert app.committees.committees()[0].sitting_count == 1
     app.committees.end_mandate(EndMandate(mandate_id=mandate, ended_on=date(2027, 5, 1)))
@@ -127,7 +132,8 @@ def test_a_body_with_mandates_is_kept(app: Application) -> None:
 
 
 def test_a_mandate_does_not_end_before_it_starts(app: Application) -> None:
-    board, person = add_board(app), add_person(app, "Hélène Fournier")
+    board = add_board(app)
+    person = add_person(app, "Hélène Fournier")
     with pytest.raises(ValidationError) as refused:
         add_mandate(app, board, person, planned_end_on=date(2020, 1, 1))
     assert set(refused.value.errors) == {"planned_end_on"}

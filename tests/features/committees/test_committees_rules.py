@@ -87,7 +87,8 @@ def test_a_co_option_is_no_mandate_of_its_own_but_links_two() -> None:
 
 @given(st.lists(st.integers(1, 5), min_size=1, max_size=8))
 def test_an_unbroken_series_counts_every_mandate(years: list[int]) -> None:
-    terms, start = [], date(2000, 6, 17)
+    terms = []
+    start = date(2000, 6, 17)
     for duration in years:
         terms.append(MandateTerm(starts_on=start, ends_on=start.replace(year=start.year + duration)))
         start = start.replace(year=start.year + duration)

@@ -24,7 +24,8 @@ def french() -> Iterator[None]:
 
 def test_first_officers_hold_since_always_and_are_no_change_to_declare(app: Application) -> None:
     create_club(app)
-    francoise, yves = add_person(app, "Françoise Allain", civility="Madame"), add_person(app, "Yves Briand")
+    francoise = add_person(app, "Françoise Allain", civility="Madame")
+    yves = add_person(app, "Yves Briand")
     command = NameOfficers(officers=((Office.PRESIDENT, francoise), (Office.SECRETARY, yves), (Office.TREASURER, yves)))
     app.committees.name_officers(command)
     officers = app.committees.officers(date(2020, 1, 1))

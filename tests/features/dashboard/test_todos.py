@@ -277,7 +277,8 @@ def test_a_cancelled_event_is_not_listed() -> None:
 
 
 def test_no_copy_elsewhere_for_fourteen_days_is_reminded() -> None:
-    old, recent = TODAY - timedelta(days=21), TODAY - timedelta(days=13)
+    old = TODAY - timedelta(days=21)
+    recent = TODAY - timedelta(days=13)
     (line,) = iter_backup_todos(old, None, TODAY)
     assert "21 jours" in line.detail
     assert list(iter_backup_todos(recent, old, TODAY)) == []

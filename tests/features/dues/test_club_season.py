@@ -36,7 +36,8 @@ def test_next_season_with_new_rates_leavers_a_new_family_and_a_new_adult(app: Ap
         return add_person(app, name, category_id=rates[rate], **fields)
 
     anne, paul, marc = (add(name, "Normal") for name in ("Anne Roy", "Paul Fabre", "Marc Petit"))
-    michel, annie = add("Michel Duval", "Couple"), add("Annie Duval", "Couple")
+    michel = add("Michel Duval", "Couple")
+    annie = add("Annie Duval", "Couple")
     app.members.group_into_household([michel, annie])
     lea = add("Léa Chevalier", "Étudiant", born_on=date(2009, 10, 5), email="lea@example.org")
     app.members.set_guardian(lea, NewGuardian(first_name="Sophie", last_name="Martin", email="sophie@example.org"))

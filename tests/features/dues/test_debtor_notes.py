@@ -14,7 +14,8 @@ from secretariat.features.dues.service.due_adjustment_and_collection import DueP
 from tests.helpers.services.dues_sample import find_parties_to_remind, prepare_with_dues
 from tests.helpers.tables import assert_undoable
 
-TODAY, PROMISED = date(2027, 6, 1), date(2027, 6, 15)
+TODAY = date(2027, 6, 1)
+PROMISED = date(2027, 6, 15)
 
 
 def test_exchanges_add_up_keep_a_promise_and_outlive_the_debt(app: Application) -> None:

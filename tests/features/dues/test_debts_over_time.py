@@ -40,7 +40,9 @@ from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.both_databases
 
-PAID_ON, YEAR_END, RETURNED_ON = date(2027, 6, 1), date(2027, 12, 31), date(2028, 1, 12)
+PAID_ON = date(2027, 6, 1)
+YEAR_END = date(2027, 12, 31)
+RETURNED_ON = date(2028, 1, 12)
 JANUARY = datetime(2028, 1, 20, 9, tzinfo=ZoneInfo("Europe/Paris"))
 
 
@@ -103,7 +105,8 @@ def test_a_reduction_and_a_cancellation_begin_on_their_day(app: Application, clo
     members = prepare_with_dues(app)
     before = owed(app, YEAR_END)
     clock.instant = JANUARY
-    (brume,), (nacelle,) = app.dues.member_dues(members["Brume"]), app.dues.member_dues(members["Nacelle"])
+    (brume,) = app.dues.member_dues(members["Brume"])
+    (nacelle,) = app.dues.member_dues(members["Nacelle"])
     for amount, reason in ((450, "Jeune entreprise"), (500, "Effectif")):
         version = app.dues.member_dues(members["Brume"])[0].version
         command = AdjustDue(id=brume.id, version=version, amount=Decimal(amount), reason=reason)

@@ -111,7 +111,8 @@ def test_a_cheque_is_on_one_deposit_slip_whatever_the_seat_and_a_refusal_takes_n
 
 
 def test_of_two_seats_that_type_one_cheque_or_make_one_deposit_slip_at_once_one_is_told(app: Application) -> None:
-    members, together = prepare_with_dues(app), Barrier(2)
+    members = prepare_with_dues(app)
+    together = Barrier(2)
 
     def run_concurrently(call: Callable[[Application, int], object]) -> set[type]:
         def at_once(workstation: Application, party_id: int) -> object:

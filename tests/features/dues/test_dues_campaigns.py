@@ -127,7 +127,8 @@ def test_undoing_brings_back_no_due_of_who_was_called_again_since(app: Applicati
     cancelling = app.undo_log.next_undo()
     with app.store.write("Left") as unit:
         left = unit.session.query(Membership).filter_by(party_id=member).one()
-        left.state, left.left_on = State.RESIGNED, date(2027, 1, 31)
+        left.state = State.RESIGNED
+        left.left_on = date(2027, 1, 31)
     app.members.readmit(Readmit(party_id=member, category_id=left.category_id, joined_on=TODAY))
     assert [row.is_cancelled for row in app.dues.member_dues(member)] == [False, True]
     with pytest.raises(UserError, match="a déjà une autre cotisation"):
@@ -263,7 +264,8 @@ def test_the_draft_of_a_chosen_year_follows_the_fixed_year_of_the_association(ap
     prepare(app)
     with app.store.write("Year") as unit:
         association = unit.get(Association, 1)
-        association.year_kind, association.year_start_month = MembershipYearKind.FIXED, 9
+        association.year_kind = MembershipYearKind.FIXED
+        association.year_start_month = 9
     draft = app.dues.campaign_draft(2028)
     assert (draft.label, draft.starts_on, draft.ends_on) == ("2028-2029", date(2028, 9, 1), date(2029, 8, 31))
 
@@ -371,7 +373,8 @@ def test_the_reads_take_a_fixed_number_of_statements(app: Application) -> None:
 
     event.listen(app.store.engine, "before_cursor_execute", tick)
     app.dues.campaign_detail()
-    few, count = count, 0
+    few = count
+    count = 0
     for number in range(20):
         add_member(app, f"Autre {number}", headcount=number)
     assert len(app.dues.campaign_detail().rows) == 23

@@ -233,7 +233,8 @@ def test_the_formal_notice_follows_and_never_says_that_a_striking_off_is_valid(
 
 
 def test_two_seats_never_remind_the_same_members_at_once(app: Application, members: dict[str, int]) -> None:
-    mine, theirs = app.dues_letters.prepare_reminders(), app.dues_letters.prepare_reminders()
+    mine = app.dues_letters.prepare_reminders()
+    theirs = app.dues_letters.prepare_reminders()
     chosen = {members["Awa"]: (Channel.EMAIL,)}
     app.outbox.withdraw(queue_mailing(app, theirs, chosen, enclosures=()))
     queue_mailing(app, theirs, chosen, enclosures=())

@@ -56,7 +56,8 @@ def test_each_instalment_is_expected_once_the_one_before_was_paid() -> None:
 
 
 def test_only_what_has_its_day_behind_it_is_late() -> None:
-    agreed, due_on = parts(200, 200, 200), date(2027, 2, 28)
+    agreed = parts(200, 200, 200)
+    due_on = date(2027, 2, 28)
     after_first = FIRST + timedelta(days=1)
     assert compute_overdue_amount(agreed, Decimal(600), due_on, FIRST) == 0
     assert compute_overdue_amount(agreed, Decimal(600), due_on, after_first) == 200
@@ -71,7 +72,8 @@ def test_only_what_has_its_day_behind_it_is_late() -> None:
     amounts=st.lists(st.integers(1, 400), min_size=1, max_size=5), left=st.integers(0, 2500), days=st.integers(-40, 200)
 )
 def test_something_is_late_exactly_when_its_term_has_passed(amounts: list[int], left: int, days: int) -> None:
-    agreed, on = parts(*amounts), FIRST + timedelta(days=days)
+    agreed = parts(*amounts)
+    on = FIRST + timedelta(days=days)
     balance = Decimal(min(left, sum(amounts)))
     late = compute_overdue_amount(agreed, balance, date(2027, 2, 28), on)
     assert 0 <= late <= balance

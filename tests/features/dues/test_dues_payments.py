@@ -267,7 +267,8 @@ def test_payers_are_listed_by_name(app: Application) -> None:
 
 
 def test_a_sheet_after_a_payment_is_the_sheet_read_again(app: Application) -> None:
-    members, heard = prepare_with_dues(app), list[Changes]()
+    members = prepare_with_dues(app)
+    heard = list[Changes]()
     app.changes.subscribe(heard.append)
     before = app.dues.season_list()
     pay(app, members["Caillou"], "300.00")

@@ -13,7 +13,8 @@ from secretariat.core.money import EUR, XPF, Currency
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
 
-START, END = date(2027, 1, 1), date(2027, 12, 31)
+START = date(2027, 1, 1)
+END = date(2027, 12, 31)
 TABLE = {
     1: ("480.00", "250.00", "50000", "480.00"),
     2: ("440.00", "229.17", "45833", "480.00"),
@@ -49,12 +50,14 @@ def test_months_and_quarters_follow_the_reference_table(month: int) -> None:
 )
 def test_days_count_both_ends(joined: date, expected: str) -> None:
     """TV-COT-02."""
-    start, end = date(joined.year, 1, 1), date(joined.year, 12, 31)
+    start = date(joined.year, 1, 1)
+    end = date(joined.year, 12, 31)
     assert prorate_dues(Decimal(480), Prorata.DAY, joined, start, end, EUR) == Decimal(expected)
 
 
 def test_months_are_counted_from_the_start_of_the_period_and_not_of_the_calendar() -> None:
-    september, august = date(2026, 9, 1), date(2027, 8, 31)
+    september = date(2026, 9, 1)
+    august = date(2027, 8, 31)
     assert prorate_dues(Decimal(480), Prorata.MONTH, date(2027, 1, 10), september, august, EUR) == Decimal("320.00")
     assert prorate_dues(Decimal(480), Prorata.QUARTER, date(2027, 1, 10), september, august, EUR) == Decimal("360.00")
 

@@ -41,7 +41,8 @@ from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import CHOIR_RATES, create_club, give_discount
 from tests.helpers.families import add_person
 
-PAID, LATE = DuesStatus.UP_TO_DATE, DuesStatus.LATE
+PAID = DuesStatus.UP_TO_DATE
+LATE = DuesStatus.LATE
 pytestmark = pytest.mark.both_databases
 
 
@@ -171,7 +172,8 @@ def test_a_member_added_by_mistake_is_deleted_or_merged_without_owing_twice(
 def test_who_leaves_without_paying_owes_nothing_but_who_paid_a_part_owes_the_rest(
     app: Application, rates: dict[str, int]
 ) -> None:
-    anne, paul = add_person(app, "Anne Roy"), add_person(app, "Paul Fabre")
+    anne = add_person(app, "Anne Roy")
+    paul = add_person(app, "Paul Fabre")
     app.dues.record_payment(RecordPayment(party_id=paul, paid_on=app.today, amount=Decimal(30)))
     leave(app, paul)
     leave(app, anne)
@@ -207,7 +209,8 @@ def test_marking_a_selection_paid_counts_a_household_once_and_is_one_undo_step(
 
 @pytest.mark.usefixtures("_changes_accepted")
 def test_two_who_paid_alone_get_credit_when_they_share_a_rate(app: Application, rates: dict[str, int]) -> None:
-    michel, annie = add_person(app, "Michel Duval"), add_person(app, "Annie Duval")
+    michel = add_person(app, "Michel Duval")
+    annie = add_person(app, "Annie Duval")
     mark_paid(app, michel, annie)
     app.members.group_into_household([michel, annie])
     change_rate(app, michel, rates["Couple"])
@@ -277,7 +280,8 @@ def test_a_locked_period_is_corrected_from_today_on(app: Application, rates: dic
 def test_paying_before_the_call_settles_one_member_and_the_call_takes_the_others(
     app: Application, mixed_rates: dict[str, int]
 ) -> None:
-    anne, paul = add_person(app, "Anne Roy"), add_person(app, "Paul Fabre")
+    anne = add_person(app, "Anne Roy")
+    paul = add_person(app, "Paul Fabre")
     michel, annie = add_couple(app, mixed_rates)
     app.dues.record_payment(RecordPayment(party_id=anne, paid_on=app.today, amount=Decimal(40)))
     assert (statuses(app, anne, paul), debts(app)) == ([PAID, DuesStatus.TO_RENEW], {})

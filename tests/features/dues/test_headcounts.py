@@ -107,7 +107,8 @@ def test_all_calls_are_corrected_in_one_step_and_the_past_stays(app: Application
     pay(app, members["Nacelle"], 1200)
     counts = {members["Brume"]: 60, members["Caillou"]: 10, members["Nacelle"]: 50}
     app.dues.record_headcounts(RecordHeadcounts(counts=counts))
-    detail, eve = app.dues.headcount_detail(), app.today - timedelta(days=1)
+    detail = app.dues.headcount_detail()
+    eve = app.today - timedelta(days=1)
     assert [(row.outcome, row.change) for row in detail.rows] == [
         (HeadcountOutcome.AMEND, 600),
         (HeadcountOutcome.COMPLEMENT, 300),
@@ -275,7 +276,8 @@ def test_who_did_not_answer_is_asked_again_unless_he_just_was(app: Application) 
 
 def test_the_letter_says_both_amounts_and_where_the_difference_goes(app: Application) -> None:
     members = create_debtors(app)
-    more, fewer = members["Horizon"], members["Écume"]
+    more = members["Horizon"]
+    fewer = members["Écume"]
     pay(app, more, 1200)
     pay(app, fewer, 600)
     app.dues.correct_calls(correction(app, note(app, more, 30), note(app, fewer, 3)))

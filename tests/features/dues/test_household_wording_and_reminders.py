@@ -24,7 +24,8 @@ from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_letters_sample import record_sent_letter
 
-LONG_AGO, TODAY = date(2020, 9, 1), date(2027, 6, 2)
+LONG_AGO = date(2020, 9, 1)
+TODAY = date(2027, 6, 2)
 
 
 @pytest.fixture

@@ -71,7 +71,8 @@ def test_a_gift_pays_no_later_dues_and_its_receipt_says_so(app: Application) -> 
     payment_id = app.dues.record_payment(cheque(company, "660", "1", rest_category=CategoryKey.GIFTS))
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=app.today))
     assert [row.paid for row in app.dues.member_dues(company)] == [0, 600]
-    receipts, file = app.dues_letters.prepare_receipts([payment_id]), io.BytesIO()
+    receipts = app.dues_letters.prepare_receipts([payment_id])
+    file = io.BytesIO()
     receipts.write_pages(file, receipts.addressees, ())
     text = flat(extract_pdf_text(file.getvalue()))
     assert ("Votre don s’élève à 60,00 €" in text, "prochaine cotisation" in text) == (True, False)
@@ -103,7 +104,8 @@ def test_a_slip_takes_every_cheque_on_its_own_day_and_names_what_each_pays(app: 
     for day in (MAY - timedelta(days=1), app.today + timedelta(days=1)):
         with pytest.raises(UserError):
             app.dues.create_deposit_slip(ids, on=day)
-    slip, file = app.dues.create_deposit_slip(ids, on=MAY), io.BytesIO()
+    slip = app.dues.create_deposit_slip(ids, on=MAY)
+    file = io.BytesIO()
     app.dues.write_deposit_slip(slip.id, file)
     text = flat(extract_pdf_text(file.getvalue()))
     assert (slip.deposited_on, slip.total, "Don (60,00 €)" in text, "Concert" in text) == (MAY, 372, True, True)
@@ -112,7 +114,8 @@ def test_a_slip_takes_every_cheque_on_its_own_day_and_names_what_each_pays(app: 
 def test_a_bounce_and_its_fee_are_one_step(app: Application) -> None:
     payment_id = app.dues.record_payment(cheque(prepare_with_dues(app)["Caillou"], "300", "1", paid_on=MAY))
     app.dues.create_deposit_slip([payment_id], on=MAY)
-    version, ending = load_payment(app, payment_id).version, PaymentReversal.BOUNCED
+    version = load_payment(app, payment_id).version
+    ending = PaymentReversal.BOUNCED
     command = CancelPayment(id=payment_id, version=version, reason="Impayé", ending=ending, fee=Decimal(15))
     assert_undoable(app, lambda: app.dues.cancel_payment(command))
     assert {row.kind: row.balance for row in app.ledger.accounts() if row.balance} == {AccountKind.BANK: -15}
@@ -126,7 +129,8 @@ def test_a_late_sale_is_reminded_without_touching_the_dues_or_leading_to_a_notic
     for day in (date(2027, 3, 5), date(2027, 4, 5), date(2027, 4, 25)):
         record_sent_letter(app, company, day, kind=OTHER_REMINDER)
     debts = app.dues.debts_detail()
-    (row,), (todo,) = debts.others, iter_other_debt_todos(debts, has_list=True)
+    (row,) = debts.others
+    (todo,) = iter_other_debt_todos(debts, has_list=True)
     assert (row.late, row.held, row.level is ReminderLevel.NOTICE) == (300, None, False)
     assert todo.route == SendReceivableRemindersRoute()
     assert app.dues.dues_status(company).standing is DuesStatus.UP_TO_DATE

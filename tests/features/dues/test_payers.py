@@ -122,7 +122,8 @@ def test_a_cheque_that_is_kept_is_received_once_it_is_at_the_bank(app: Applicati
         pay(app, "300", party_id=company, deposit_from=KEPT_UNTIL)
     cheque = {"method": PaymentMethod.CHEQUE, "cheque_number": "0042", "deposit_from": KEPT_UNTIL}
     pay(app, "300", party_id=company, **cheque)
-    due, row = due_of(app, company), latest(app)
+    due = due_of(app, company)
+    row = latest(app)
     assert (due.paid, due.kept_until, company in find_parties_to_remind(app)) == (0, KEPT_UNTIL, False)
     assert (row.kept_until, row.is_received, row.allocated_to) == (KEPT_UNTIL, False, "COT-2027-0002")
     banking = RecordChequeDeposit(id=row.id, version=row.version, banked_on=TODAY)
@@ -189,7 +190,8 @@ def test_lines_are_added_to_a_due_and_taken_off(app: Application) -> None:
 
 def test_a_due_that_is_paid_in_parts_is_late_for_one_of_them_only(app: Application, clock: FixedClock) -> None:
     members = prepare_with_dues(app)
-    company, due = members["Brume"], due_of(app, members["Brume"])
+    company = members["Brume"]
+    due = due_of(app, members["Brume"])
     agreed = tuple(
         ScheduledInstalment(due_on=day, amount=Decimal(300)) for day in (date(2027, 6, 15), date(2027, 9, 15))
     )

@@ -42,7 +42,8 @@ def test_a_cheque_whose_deposit_slip_the_bank_credited_is_the_other_members_from
     wrong, right = two(app)
     deposit_slip = app.dues.create_deposit_slip([pay(app, wrong, 200, MARCH, method=PaymentMethod.CHEQUE)])
     match_bank_line(app, statement(app, (app.today, "REMISE", 200)), MatchKind.SLIP, transaction_id=deposit_slip.id)
-    before, bank = app.dues.payments()[0], moves(app, BANK)
+    before = app.dues.payments()[0]
+    bank = moves(app, BANK)
     assert_undoable(app, lambda: assign(app, right))
     (after,) = app.dues.payments()
     assert (after.party_id, after.number, after.deposit_slip, after.credit) == (

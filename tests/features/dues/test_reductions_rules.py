@@ -29,7 +29,8 @@ from secretariat.features.dues.rules.reductions import (
 )
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 
-START, END = date(2028, 1, 1), date(2028, 12, 31)
+START = date(2028, 1, 1)
+END = date(2028, 12, 31)
 YOUNG = Reduction(kind=ReductionKind.YOUNG, parameter=3, percent=50)
 GROUP = Reduction(kind=ReductionKind.GROUP, parameter=2, percent=30)
 FIRST = Reduction(kind=ReductionKind.FIRST_YEAR, percent=50)
@@ -95,7 +96,8 @@ def test_a_group_is_all_that_hangs_on_one_head_also_where_companies_own_each_oth
 
 def test_the_figures_of_the_design_come_out() -> None:
     """Picture 28: 176 members, 94 696,00 €."""
-    young, second = replace(OLD, founded_on=date(2026, 5, 1)), replace(OLD, group_rank=2)
+    young = replace(OLD, founded_on=date(2026, 5, 1))
+    second = replace(OLD, group_rank=2)
     kinds = (
         (5, OLD, 68),
         (5, young, 6),

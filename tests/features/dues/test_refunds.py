@@ -33,7 +33,8 @@ pytestmark = pytest.mark.both_databases
 
 
 def test_a_part_of_a_credit_is_refunded_on_its_day_and_nothing_is_owed_for_it(app: Application) -> None:
-    members, days = overpaid(app), (MARCH, APRIL, app.today)
+    members = overpaid(app)
+    days = (MARCH, APRIL, app.today)
     owed = [app.dues.debts(day) for day in days]
     assert_undoable(app, lambda: app.dues.refund_credit(refund(app, 200)))
     (row,) = app.dues.payments()
@@ -91,7 +92,8 @@ def test_a_refund_is_noted_by_one_seat_and_holds_its_payment_until_taken_away(ap
             refused()
     app.dues.withdraw_refund(refund_id)
     assert moves(app, LedgerAccount.ADVANCES) == [(MARCH, -280)]
-    (row,), (due,) = app.dues.payments(), app.dues.member_dues(members["Brume"])
+    (row,) = app.dues.payments()
+    (due,) = app.dues.member_dues(members["Brume"])
     app.dues.allocate_payment_credit(
         AllocatePaymentCredit(id=row.id, version=row.version, allocation={due.id: Decimal(250)})
     )

@@ -16,10 +16,12 @@ from tests.helpers.services.events import PARIS, draft
 
 
 def test_badges_and_certificates_are_written_or_refused_in_one_sentence(run: Run, tmp_path: Path) -> None:
-    file, target = tmp_path / "a.secretariat", tmp_path / "papier.pdf"
+    file = tmp_path / "a.secretariat"
+    target = tmp_path / "papier.pdf"
     app = Application(Store.create(file))
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
-    details, at = draft(on=date(2020, 6, 2), kind=EventKind.TRAINING), datetime(2020, 5, 1, tzinfo=PARIS)
+    details = draft(on=date(2020, 6, 2), kind=EventKind.TRAINING)
+    at = datetime(2020, 5, 1, tzinfo=PARIS)
     came = BulkRegistration(name="Zoé Aubert", state=RegistrationState.PRESENT, registered_at=at)
     held, empty = app.events.add_events_in_bulk(
         [BulkEvent(details=details, registrations=(came,)), BulkEvent(details=details)]

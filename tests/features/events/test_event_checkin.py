@@ -37,7 +37,8 @@ pytestmark = pytest.mark.both_databases
 __all__ = ["member_without_contacts", "full", "person"]  # fixtures
 
 KEY = "cle-de-test"
-THIS_YEAR, LAST_YEAR = date(2027, 12, 31), date(2026, 12, 31)
+THIS_YEAR = date(2027, 12, 31)
+LAST_YEAR = date(2026, 12, 31)
 
 
 @pytest.fixture

@@ -35,7 +35,8 @@ from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.both_databases
 
-MAY, AUTUMN = date(2027, 5, 13), date(2027, 11, 4)
+MAY = date(2027, 5, 13)
+AUTUMN = date(2027, 11, 4)
 
 
 @pytest.fixture(autouse=True)

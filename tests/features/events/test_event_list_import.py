@@ -42,8 +42,11 @@ from tests.helpers.tables import assert_undoable, dump_tables
 
 pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # imports of whole files
 
-WAITING, GONE, PRESENT = RegistrationState.WAITING, RegistrationState.CANCELLED, RegistrationState.PRESENT
-DONE, UNNAMED = "Eventbrite Completed,EUR", ",".join(["Info Requested"] * 3)
+WAITING = RegistrationState.WAITING
+GONE = RegistrationState.CANCELLED
+PRESENT = RegistrationState.PRESENT
+DONE = "Eventbrite Completed,EUR"
+UNNAMED = ",".join(["Info Requested"] * 3)
 MAIL = """Bonjour Camille,
 nous viendrons à trois le 22 : Nadia Nasri,
 Julien Marchand et moi.
@@ -66,7 +69,8 @@ def take_twice(app: Application, command: ImportParticipants) -> None:
     """Take a list as one action that is undone whole; taken again, without its answers, it changes nothing."""
     members = len(rows_of(app, Membership))
     assert_undoable(app, lambda: app.tickets.import_participants(command))
-    before, last = dump_tables(app.store), app.history(limit=1)[0].id
+    before = dump_tables(app.store)
+    last = app.history(limit=1)[0].id
     assert app.tickets.import_participants(replace(command, answers=ParticipantImportAnswers())).plan.ticked == ()
     assert (dump_tables(app.store), app.history(limit=1)[0].id, len(rows_of(app, Membership))) == (
         before,
@@ -207,11 +211,9 @@ def test_a_pasted_message_gives_its_people_and_leaves_the_rest(app: Application)
 
 def test_a_later_file_brings_only_what_changed_and_a_refund_frees_its_place(app: Application) -> None:
     event_id = prepare_workshop(app, capacity=2)
-    nadia, zoe, yves = (
-        TWELVE_TICKETS[5],
-        TWELVE_TICKETS[8],
-        ticket(20, "Yves Lebrun", "yves@a.example", "90,00", day="28/05/2027"),
-    )
+    nadia = TWELVE_TICKETS[5]
+    zoe = TWELVE_TICKETS[8]
+    yves = ticket(20, "Yves Lebrun", "yves@a.example", "90,00", day="28/05/2027")
     first = app.tickets.import_participants(build_list_import(event_id, HELLOASSO, yves, nadia, zoe)).plan
     assert [step.action for step in first.steps] == [
         ParticipantImportAction.REGISTER,
@@ -456,7 +458,8 @@ def test_a_part_that_is_given_back_is_noted_once_and_costs_nobody_the_place(
 ) -> None:
     event_id = prepare_workshop(app)
     sale, refund = (ticket(1, "Sophie Évrard", "sophie@caillou.example", amount) for amount in (sold, back))
-    whole, alone = build_list_import(event_id, HELLOASSO, sale, refund), build_list_import(event_id, HELLOASSO, refund)
+    whole = build_list_import(event_id, HELLOASSO, sale, refund)
+    alone = build_list_import(event_id, HELLOASSO, refund)
     if comes != "with its sale":
         app.tickets.import_participants(build_list_import(event_id, HELLOASSO, sale))
     take_twice(app, alone if comes == "alone" else whole)

@@ -239,9 +239,11 @@ def test_the_places_of_a_locked_period_do_not_move(app: Application) -> None:
         with app.store.read() as unit:
             return [entry.postings for entry in load_entries(unit.session, AccountingBasis.ACCRUAL, last_on)]
 
-    last_on, (event_id, row) = date(2027, 5, 31), listed(app, "Paul Martin")
+    last_on = date(2027, 5, 31)
+    event_id, row = listed(app, "Paul Martin")
     (noted,) = pay(app, row, 90, "transfer", paid_on=last_on).payments
-    entry, before = app.history()[0].id, printed()
+    entry = app.history()[0].id
+    before = printed()
     app.closing.lock(last_on)
     for change in (
         lambda: app.tickets.delete_payment(noted.id),

@@ -199,7 +199,8 @@ def test_who_left_before_the_event_is_no_member_there(app: Application, member_w
         )
     with app.store.write("Départ") as unit:
         membership = unit.session.query(Membership).filter_by(party_id=member_without_contacts).one()
-        membership.state, membership.left_on = State.RESIGNED, TODAY + timedelta(days=10)
+        membership.state = State.RESIGNED
+        membership.left_on = TODAY + timedelta(days=10)
     assert [app.events.registrations(event_id)[0].member_number for event_id in events] == ["0043", ""]
 
 

@@ -76,7 +76,9 @@ def test_what_ends_later_on_the_wall_never_ends_before_it_starts(starts: datetim
 
 
 def test_the_status_follows_the_clock_and_the_places() -> None:
-    before, during, after = START - timedelta(hours=1), START, END
+    before = START - timedelta(hours=1)
+    during = START
+    after = END
     assert status(before) is EventStatus.OPEN
     assert status(before, taken=60) is EventStatus.FULL
     assert status(before, taken=6000, capacity=None) is EventStatus.OPEN

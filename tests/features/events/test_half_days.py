@@ -140,7 +140,8 @@ def test_what_is_no_half_day_of_the_event_is_refused_beside_its_field(app: Appli
 
 
 def test_who_attended_a_half_day_is_present_and_keeps_it_from_being_removed(app: Application, training: int) -> None:
-    service, (paul, zoe) = app.attendance, ids(app, training)
+    service = app.attendance
+    paul, zoe = ids(app, training)
     assert_undoable(app, lambda: service.record_attendance(training, [paul, zoe], [MORNING], is_present=True))
     service.record_attendance(training, [zoe], [MORNING], is_present=False)
     assert service.detail(training).attended == {paul: (MORNING,), zoe: ()}
@@ -186,7 +187,9 @@ def test_at_an_event_of_one_half_day_the_door_says_who_attended(app: Application
 def test_a_certificate_tells_the_hours_that_each_attended(
     app: Application, training: int, clock: FixedClock, tmp_path: Path
 ) -> None:
-    service, (paul, zoe), file = app.attendance, ids(app, training), tmp_path / "certificats.pdf"
+    service = app.attendance
+    paul, zoe = ids(app, training)
+    file = tmp_path / "certificats.pdf"
     service.record_attendance(training, [paul], [MORNING], is_present=True)
     with pytest.raises(CertificateUnavailableError, match="dernière demi-journée"):
         service.write_certificates(training, file)
@@ -215,7 +218,8 @@ def test_a_long_training_is_signed_on_one_sheet_for_two_days(app: Application, t
 
 
 def test_a_printed_badge_names_its_wearer_at_its_own_event_only(app: Application, training: int) -> None:
-    pdf, (paul, zoe) = io.BytesIO(), ids(app, training)
+    pdf = io.BytesIO()
+    paul, zoe = ids(app, training)
     assert write_badges(pdf, app.attendance.build_badges(training, blank=7)) == 2
     assert read_tagged_elements(pdf.getvalue())
     codes = sorted(code.text for code in zxingcpp.read_barcodes(render_grey_page(pdf.getvalue())))
@@ -230,11 +234,14 @@ def test_a_printed_badge_names_its_wearer_at_its_own_event_only(app: Application
 
 @pytest.mark.parametrize("sheet", ["L7418", "L4785", "PLAIN"])
 def test_the_longest_names_stay_within_their_badge_and_off_its_code(sheet: str) -> None:
-    long, pdf, form = "Marie-Gwenaëlle de Quérangal-Pigeot des Essarts ", io.BytesIO(), LABEL_SHEETS[sheet]
+    long = "Marie-Gwenaëlle de Quérangal-Pigeot des Essarts "
+    pdf = io.BytesIO()
+    form = LABEL_SHEETS[sheet]
     badge = Badge(first_name=long, last_name=long, organisation=long * 3, role="Adhérent", token="ASSO1|B1|1|" * 3)
     issuer = CardIssuer(name=long, is_demonstration=True)
     write_badges(pdf, EventBadges(issuer=issuer, title=long * 2, day="1er juin 2027", badges=[badge]), sheet=sheet)
-    page, (_page, x, y) = render_grey_page(pdf.getvalue()), locate_cell(form, 1)
+    page = render_grey_page(pdf.getvalue())
+    _page, x, y = locate_cell(form, 1)
     left, top, right, bottom = find_printed_bounds(page, x + 1, y + 1, x + form.width - 1, y + form.height - 1)
     assert min(left - x, top - y, x + form.width - right, y + form.height - bottom) > CARD_PADDING - 0.4
     assert [code.text for code in zxingcpp.read_barcodes(page)] == [badge.token]

@@ -164,8 +164,11 @@ def test_unknown_payment_or_number_of_places_is_asked(app: Application) -> None:
 
 
 def test_who_waits_goes_on_waiting_until_the_list_says_otherwise(app: Application) -> None:
-    event_id, header = prepare_workshop(app, capacity=2), "Nom;Statut;Date d'inscription"
-    alice, ines, leo = "Alice Sabourin;{};01/05/2027", "Inès Quillon;Confirmé;02/05/2027", "Léo Texier;{};03/05/2027"
+    event_id = prepare_workshop(app, capacity=2)
+    header = "Nom;Statut;Date d'inscription"
+    alice = "Alice Sabourin;{};01/05/2027"
+    ines = "Inès Quillon;Confirmé;02/05/2027"
+    leo = "Léo Texier;{};03/05/2027"
     waiting = {"Alice Sabourin": "waiting", "Inès Quillon": "registered"}
     first = (alice.format("Liste d'attente"), ines, leo.format("Confirmé"))
     assert import_lines(app, event_id, header, *first) == waiting | {"Léo Texier": "registered"}
@@ -192,8 +195,10 @@ def test_later_answer_wins_in_any_order_of_rows(
 @pytest.mark.both_databases
 def test_later_answer_wins_over_an_earlier_import_and_an_older_list_changes_nothing(app: Application) -> None:
     event_id = prepare_workshop(app)
-    yes, fewer = answer("01/05/2027", "Oui", "2"), answer("03/05/2027", "Oui", "1")
-    no, again = answer("05/05/2027", "Non"), answer("09/05/2027", "Oui", "0")
+    yes = answer("01/05/2027", "Oui", "2")
+    fewer = answer("03/05/2027", "Oui", "1")
+    no = answer("05/05/2027", "Non")
+    again = answer("09/05/2027", "Oui", "0")
     lists = ((yes,), (fewer,), (yes,), (yes, no), (yes,), (again,), (no,), (yes, fewer, no, again))
     assert [len(import_lines(app, event_id, FORM, *lines)) for lines in lists] == [3, 2, 2, 0, 0, 1, 1, 1]
 
@@ -254,9 +259,11 @@ def test_person_is_recognised_by_a_former_name_or_address(app: Application) -> N
     event_id = prepare_workshop(app)
     with app.store.write("Married") as unit:
         contact = unit.session.query(Contact).filter_by(email="nadia@cobalt.example").one()
-        person_id, contact.email = contact.person_id, "n.morel@cobalt.example"
+        person_id = contact.person_id
+        contact.email = "n.morel@cobalt.example"
         person = unit.get(Party, person_id)
-        person.name, person.extra = "Nadia Morel", {"second_email": "nm@maison.example"}
+        person.name = "Nadia Morel"
+        person.extra = {"second_email": "nm@maison.example"}
     for text in ("Nadia Nasri", "nadia@cobalt.example", "nm@maison.example"):
         (step,) = plan_list_import(app, ImportParticipants(event_id=event_id, text=text)).steps
         assert (step.participant.person_id, step.name) == (person_id, "Nadia Morel")

@@ -134,7 +134,8 @@ def test_a_place_of_a_locked_period_changes_from_today_on(app: Application) -> N
             return [entry.postings for entry in load_entries(unit.session, AccountingBasis.ACCRUAL, last_on)]
 
     prepare_workshop(app)
-    last_on, event_id = date(2027, 5, 31), create_event(app, date(2027, 5, 10), guest_price=Decimal(20))
+    last_on = date(2027, 5, 31)
+    event_id = create_event(app, date(2027, 5, 10), guest_price=Decimal(20))
     app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
     before = load_locked_postings()
     app.closing.lock(last_on)
@@ -145,7 +146,8 @@ def test_a_place_of_a_locked_period_changes_from_today_on(app: Application) -> N
 
 
 def test_online_tickets_of_a_locked_period_enter_on_the_first_open_day_with_a_notice(app: Application) -> None:
-    event_id, seen = prepare_workshop(app), list[Changes]()
+    event_id = prepare_workshop(app)
+    seen = list[Changes]()
     app.closing.lock(date(2027, 5, 31))
     app.store.changes.subscribe(seen.append)
     command = build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[1])

@@ -19,7 +19,9 @@ from tests.helpers.revisions import create_at_revision
 
 pytestmark = pytest.mark.slow  # upgrades of old files
 
-LOCKED_UNTIL, LOCKED_DAY, OPEN_DAY = date(2026, 12, 31), date(2026, 11, 5), date(2027, 3, 5)
+LOCKED_UNTIL = date(2026, 12, 31)
+LOCKED_DAY = date(2026, 11, 5)
+OPEN_DAY = date(2027, 3, 5)
 # name: (event, state, kept, typed payments as (cents, method), bank lines as (cents, text), paid, left)
 PLACES = {
     "typed and banked": (2, "present", 0, [(3500, "transfer")], [(3500, "VIR LUC")], 35, 0),

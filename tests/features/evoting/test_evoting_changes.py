@@ -30,7 +30,8 @@ from tests.helpers.services.voting_sample import add_resolution
 
 pytestmark = pytest.mark.slow  # imports of whole files
 
-FIRST, BOARD = "Numéro;Rapport moral", "Numéro;Élection du conseil"
+FIRST = "Numéro;Rapport moral"
+BOARD = "Numéro;Élection du conseil"
 NAMES = ("Lucie Vannier", "Hugo Pelletan", "Omar Sablier")
 
 
@@ -105,7 +106,8 @@ def test_a_file_enters_a_later_round_on_the_users_word_only(held: EvotingSample)
 
 @pytest.mark.parametrize("is_early", [True, False])
 def test_votes_cast_on_a_text_that_changes_are_told_so(held: EvotingSample, is_early: bool) -> None:
-    app, file = held.app, build_vote_file(FIRST, "1;Pour", "2;Pour")
+    app = held.app
+    file = build_vote_file(FIRST, "1;Pour", "2;Pour")
     text = SaveResolution(meeting_id=held.meeting, resolution_id=held.first, title="Rapport moral", text="10 €.")
     app.voting.save_resolution(text)
     if is_early:
@@ -132,7 +134,8 @@ def test_a_candidate_who_comes_after_the_votes_is_told_so(held: EvotingSample) -
 
 @pytest.mark.parametrize("how", ["withdraw", "remove", "another"])
 def test_a_pouvoir_that_falls_after_it_voted_is_told_and_the_file_puts_it_right(held: EvotingSample, how: str) -> None:
-    proxies, file = held.app.proxies, build_vote_file(FIRST, "2;Pour")
+    proxies = held.app.proxies
+    file = build_vote_file(FIRST, "2;Pour")
     held.give_proxy(1, 2)
     held.give_proxy(4, 5)
     held.import_votes(file)
@@ -164,7 +167,8 @@ def test_the_totals_of_a_tool_are_not_taken_for_the_room_beside_its_votes(held: 
 
 
 def test_a_list_keeps_its_votes_when_its_head_withdraws(held: EvotingSample) -> None:
-    voting, (election, _none) = held.app.voting, held.add_election(kind=ElectionKind.LIST)
+    voting = held.app.voting
+    election, _none = held.add_election(kind=ElectionKind.LIST)
     names = (("Anne A", "Bleue"), ("Bob B", "Bleue"), ("Carl C", "Rouge"))
     commands = (SaveCandidate(election_id=election, name=name, list_name=on) for name, on in names)
     anne, bob, carl = map(voting.save_candidate, commands)
@@ -183,7 +187,8 @@ def test_nobody_takes_the_place_of_a_candidate_with_the_votes(held: EvotingSampl
 
 
 def test_a_roll_call_leaves_totals_cast_online_as_they_are(held: EvotingSample) -> None:
-    voting, totals = held.app.voting, build_vote_file("Résolution;Pour;Contre;Abstention", "Résolution 1;2;0;0")
+    voting = held.app.voting
+    totals = build_vote_file("Résolution;Pour;Contre;Abstention", "Résolution 1;2;0;0")
     held.import_votes(build_vote_file("Numéro;A voté", "1;Oui", "2;Oui"), totals)
     held.import_votes(build_vote_file(FIRST, "6;Contre"))
     held.open_meeting(3)
@@ -194,7 +199,8 @@ def test_a_roll_call_leaves_totals_cast_online_as_they_are(held: EvotingSample) 
 
 
 def test_who_loses_the_vote_after_casting_it_online_is_taken_out_by_the_file(held: EvotingSample) -> None:
-    voting, file = held.app.voting, build_vote_file(FIRST, "1;Pour", "2;Pour")
+    voting = held.app.voting
+    file = build_vote_file(FIRST, "1;Pour", "2;Pour")
     held.import_votes(file)
     struck = CorrectRoll(meeting_id=held.meeting, party_id=held.members[1], may_vote=False, reason="Radié")
     held.app.live_meeting.correct_roll(struck)

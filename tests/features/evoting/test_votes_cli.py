@@ -15,7 +15,8 @@ from tests.helpers.services.evoting_sample import EVENING, FILES, prepare_evotin
 
 @pytest.fixture
 def votes(tmp_path: Path) -> tuple[object, ...]:
-    clock, file = FixedClock(EVENING), tmp_path / "a.secretariat"
+    clock = FixedClock(EVENING)
+    file = tmp_path / "a.secretariat"
     app = Application(Store.create(file, clock=clock, actor="Camille Morel", workstation="s"))
     reference = app.meetings.detail(prepare_evoting(app, clock).meeting).reference
     app.close()

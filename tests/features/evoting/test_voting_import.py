@@ -105,7 +105,8 @@ def test_a_secret_column_that_is_not_read_is_not_attached_either(app: Applicatio
 
 def test_totals_are_those_of_the_voters_and_may_follow_their_list(app: Application, clock: FixedClock) -> None:
     held = prepare_evoting(app, clock)
-    voters, before = load_sample_votes("belenios-emargement.txt"), dump_tables(app.store)
+    voters = load_sample_votes("belenios-emargement.txt")
+    before = dump_tables(app.store)
     with pytest.raises(VoteFileRejectedError, match="4 voix"):
         held.import_votes(voters, totals={f"r{held.first}": {"": {"for_count": 4}}})
     with pytest.raises(VoteFileRejectedError, match="qui a voté"):
@@ -138,7 +139,9 @@ def test_each_line_that_is_not_counted_says_why(app: Application, clock: FixedCl
     held.import_votes(build_vote_file(FIRST, "2;Pour"))
     with app.store.write("Dues") as unit:
         line = unit.session.scalars(select(RollLine).filter_by(party_id=held.members[3])).one()
-        line.may_vote, line.votes, line.reasons = False, 0, [["dues not paid", {}]]
+        line.may_vote = False
+        line.votes = 0
+        line.reasons = [["dues not paid", {}]]
     before = dump_tables(app.store)
     file = build_vote_file(FIRST, "1;Pour", "1;Contre", "2;Contre", "3;Pour", "4;Pour", "9999;Pour")
     reading = held.examine(file)
@@ -175,10 +178,8 @@ def test_a_holder_votes_with_the_pouvoirs_and_nobody_counts_twice(
 
 
 def test_only_the_channels_of_the_statutes_are_taken(app: Application, clock: FixedClock) -> None:
-    held, file = (
-        prepare_evoting(app, clock, electronic_vote_allowed=False, postal_vote_allowed=True),
-        build_vote_file(FIRST, "1;Pour"),
-    )
+    held = prepare_evoting(app, clock, electronic_vote_allowed=False, postal_vote_allowed=True)
+    file = build_vote_file(FIRST, "1;Pour")
     with pytest.raises(VotingNotAllowedError):
         held.import_votes(file)
     held.import_votes(file, counted_as=VoteChannel.POSTAL)
@@ -303,7 +304,8 @@ def test_a_vote_that_starts_again_forgets_its_file(app: Application, clock: Fixe
 
 @pytest.mark.parametrize("tool", list(VotingTool))
 def test_each_tool_has_its_voters_file(app: Application, clock: FixedClock, tmp_path: Path, tool: VotingTool) -> None:
-    held, target = prepare_evoting(app, clock), tmp_path / "voters.csv"
+    held = prepare_evoting(app, clock)
+    target = tmp_path / "voters.csv"
     assert app.service(EvotingService).write_voters(held.meeting, tool, target) == target.read_bytes().count(b"@") == 8
 
 

@@ -277,7 +277,8 @@ def test_only_a_signed_receipt_is_attached_to_an_email(app: Application, gifts: 
 
 
 def test_a_receipt_follows_a_merge_and_stays_true(app: Application, gifts: GiftsService) -> None:
-    kept, absorbed = add_person_member(app, "Anne", "Roy"), add_person_member(app, "Anna", "Roy")
+    kept = add_person_member(app, "Anne", "Roy")
+    absorbed = add_person_member(app, "Anna", "Roy")
     issue(app, give(app, "50", party_id=absorbed), name="Anna Roy")
     merge_id = merge(app, kept, absorbed)
     assert [(row.party_id, row.must_be_cancelled) for row in gifts.receipts()] == [(kept, False)]

@@ -137,7 +137,8 @@ def assembly(app: Application, held_on: date, *documents: str) -> int:
 
 
 def test_each_step_moves_a_grant_on_and_can_be_undone(app: Application) -> None:
-    service, id_ = app.service(GrantsService), assert_undoable(app, lambda: asked(app, year_from=2027))
+    service = app.service(GrantsService)
+    id_ = assert_undoable(app, lambda: asked(app, year_from=2027))
     steps: list[Callable[[], object]] = [
         lambda: service.set_step_dates(
             SetGrantStepDates(subsidy_id=id_, kind=GrantStepKind.REQUEST, done_on=date(2025, 10, 14))
@@ -168,7 +169,8 @@ def test_a_settled_grant_is_only_read_until_its_account_is_opened_again(app: App
 
 
 def test_names_are_the_same_however_they_are_spelt(app: Application) -> None:
-    one, other = row(app, asked(app)), row(app, asked(app, funder="region", action="ANIMATION", year_from=2027))
+    one = row(app, asked(app))
+    other = row(app, asked(app, funder="region", action="ANIMATION", year_from=2027))
     assert (one.funder_id, one.action_id, other.title) == (other.funder_id, other.action_id, "Animation 2027")
 
 
@@ -271,7 +273,8 @@ def test_francs_have_no_decimals(app: Application) -> None:
 
 def test_a_colleague_is_not_overwritten(app: Application) -> None:
     spend(app, id_ := granted(app), "Salaires", 10)
-    shown, cost = row(app, id_), app.service(GrantsService).detail(id_).costs[0]
+    shown = row(app, id_)
+    cost = app.service(GrantsService).detail(id_).costs[0]
     sharing = ShareExpenses(subsidy_id=id_, expense_ids=(cost.id,), version=cost.version, shares=(("Animation", 90),))
     with other_workstation(app) as other:
         render(other, id_)
@@ -290,7 +293,8 @@ def test_a_colleague_is_not_overwritten(app: Application) -> None:
 
 
 def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> None:
-    id_, fair = granted(app, 10_000), granted(app, 1000, action="Salon", funder="État")
+    id_ = granted(app, 10_000)
+    fair = granted(app, 1000, action="Salon", funder="État")
     shares = (("Animation", 60), ("Salon", 30), ("Siège", 20))
     cost_id = spend(app, id_, "Salles", 30_500)
     assert_undoable(app, lambda: share(app, id_, cost_id, *shares))
@@ -317,7 +321,8 @@ def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> N
 
 
 def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Application, tmp_path: Path) -> None:
-    id_, file = granted(app), tmp_path / "balance.csv"
+    id_ = granted(app)
+    file = tmp_path / "balance.csv"
     spend(app, id_, "Salaires", 1, 7, shares=(("Animation", 60), ("Salon", 40)))
     file.write_text(
         "Compte;Libellé;Montant\n641;SALAIRES;1 000,50\n6132;Loyer;300\n756;Cotisations;9\n;Total;1", "utf-8"
@@ -346,7 +351,8 @@ def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Applicati
 
 
 def test_a_euro_covered_by_two_funders_is_found(app: Application) -> None:
-    id_, _other = granted(app, 8000), granted(app, 6000, funder="État", year_to=2027)
+    id_ = granted(app, 8000)
+    _other = granted(app, 6000, funder="État", year_to=2027)
     spend(app, id_, "Salles", 10_000)
     assert cautions(app, id_) == (
         "Les mêmes dépenses sont présentées deux fois aux financeurs, pour 1 000 € "
@@ -462,7 +468,8 @@ def test_asking_again_keeps_the_budget_and_the_answers_but_nothing_that_was_paid
 
 
 def test_the_request_holds_the_papers_of_the_file_and_names_what_is_missing(app: Application, tmp_path: Path) -> None:
-    id_, target = asked(app, year_from=2028), tmp_path / "demande.zip"
+    id_ = asked(app, year_from=2028)
+    target = tmp_path / "demande.zip"
     app.service(GrantsService).save_answers(SaveGrantAnswers(subsidy_id=id_, answers={"signer": "Baptiste Fournel"}))
     app.service(GrantsService).set_required_documents(id_, GrantStepKind.REQUEST, {GrantDocumentKind.AUDITOR: True})
     app.service(GrantsService).save_dossier(id_, target)
@@ -522,8 +529,11 @@ def test_the_papers_that_a_funder_wants_are_remembered(app: Application, tmp_pat
 
 
 def test_vouchers_are_numbered_as_the_table_and_a_dossier_that_was_sent_stays(app: Application, tmp_path: Path) -> None:
-    service, id_, target = app.service(GrantsService), granted(app, 1000), tmp_path / "d.zip"
-    _first, second = spend(app, id_, "Salaires", 900), spend(app, id_, "Salles", 900)
+    service = app.service(GrantsService)
+    id_ = granted(app, 1000)
+    target = tmp_path / "d.zip"
+    _first = spend(app, id_, "Salaires", 900)
+    second = spend(app, id_, "Salles", 900)
     files = [("..\\../Facture été.jpg", b"jpeg"), ("facture ete.jpg", b"other")]
     assert_undoable(
         app, lambda: service.attach_contents(id_, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, files, second)
@@ -550,7 +560,8 @@ def test_vouchers_are_numbered_as_the_table_and_a_dossier_that_was_sent_stays(ap
 
 
 def test_what_an_account_told_is_not_changed_from_another_grant(app: Application, tmp_path: Path) -> None:
-    first_grant, fair = granted(app, 6000), granted(app, 7000, action="Salon", funder="État", year_to=2027)
+    first_grant = granted(app, 6000)
+    fair = granted(app, 7000, action="Salon", funder="État", year_to=2027)
     cost_id = spend(app, first_grant, "Salles", 10_000, shares=(("Animation", 60), ("Salon", 30)))
     render(app, first_grant)
     (file := tmp_path / "balance.csv").write_text("Libellé;Payé;Année\nSalles;9000;2026", "utf-8")
@@ -570,7 +581,8 @@ def test_what_an_account_told_is_not_changed_from_another_grant(app: Application
 
 
 def test_a_supplier_is_no_total(app: Application, tmp_path: Path) -> None:
-    id_, file = granted(app), tmp_path / "balance.csv"
+    id_ = granted(app)
+    file = tmp_path / "balance.csv"
     file.write_text(
         "Compte;Libellé;Payé\n;TotalEnergies;1\n6061;Total Direct Énergie;2\n60;Total des achats;3\n"
         ";Sous-total;3\n;TOTAUX;3\n600000;Total général;3",
@@ -584,7 +596,8 @@ def test_a_supplier_is_no_total(app: Application, tmp_path: Path) -> None:
 
 
 def test_an_account_counts_no_money_that_is_only_asked_for(app: Application) -> None:
-    id_, _waiting = granted(app, 5000), asked(app, 3000, funder="Ville")
+    id_ = granted(app, 5000)
+    _waiting = asked(app, 3000, funder="Ville")
     granted(app, 1000, funder="Agglo", aid=AidType.SERVICE)
     spend(app, id_, "Salles", 10_000, 10_000)
     account, request = (
@@ -617,13 +630,15 @@ def test_no_less_is_granted_than_came(app: Application) -> None:
 
 
 def test_help_in_kind_pays_no_expense(app: Application) -> None:
-    id_, lent = granted(app, 5000), granted(app, 9000, funder="Ville", aid=AidType.IN_KIND)
+    id_ = granted(app, 5000)
+    lent = granted(app, 9000, funder="Ville", aid=AidType.IN_KIND)
     spend(app, id_, "Salaires", 5000)
     assert cautions(app, lent) == ""
 
 
 def test_the_budget_of_a_commission_is_not_that_of_the_association(app: Application) -> None:
-    id_, meeting = asked(app), assembly(app, date(2027, 5, 20), "Budget du salon")
+    id_ = asked(app)
+    meeting = assembly(app, date(2027, 5, 20), "Budget du salon")
     with app.store.write("Sample") as unit:
         unit.get(Meeting, meeting).kind = MeetingKind.COMMISSION
     assert [
@@ -634,7 +649,8 @@ def test_the_budget_of_a_commission_is_not_that_of_the_association(app: Applicat
 
 
 def test_what_is_wrong_in_the_figures_as_they_are_printed_heads_what_is_left(app: Application, tmp_path: Path) -> None:
-    id_, target = granted(app, 12_000, year_from=2027), tmp_path / "d.zip"
+    id_ = granted(app, 12_000, year_from=2027)
+    target = tmp_path / "d.zip"
     app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
     spend(app, id_, "Salaires", 58_000, 63_000, year=2027)
     hall = category_id(app, CategoryKey.RENT)
@@ -660,7 +676,8 @@ def test_the_search_finds_a_grant_by_its_funder_and_its_action_by_its_name(app: 
 
 
 def test_a_paper_of_the_association_serves_every_request_of_its_year(app: Application) -> None:
-    first, second = asked(app), asked(app, funder="État")
+    first = asked(app)
+    second = asked(app, funder="État")
     app.service(GrantsService).attach_contents(
         first, GrantStepKind.REQUEST, GrantDocumentKind.BUDGET, [("Budget.pdf", b"budget")]
     )
@@ -765,7 +782,8 @@ def test_how_members_were_told_of_the_republican_contract_is_said_once(app: Appl
 
 
 def test_a_last_payment_that_was_cut_to_the_ceiling_leaves_nothing_to_give_back(app: Application) -> None:
-    id_, other = granted(app, 9000), granted(app, 2000, funder="Ville")
+    id_ = granted(app, 9000)
+    other = granted(app, 2000, funder="Ville")
     app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=80))
     spend(app, id_, "Salles", 10_000)
     pay(app, id_, 5000)
@@ -796,7 +814,8 @@ def test_an_account_in_francs_has_each_charge_on_one_line(app: Application) -> N
 
 
 def test_a_pdf_that_does_not_open_is_no_paper(app: Application, tmp_path: Path) -> None:
-    id_, file = granted(app), tmp_path / "convention.pdf"
+    id_ = granted(app)
+    file = tmp_path / "convention.pdf"
     file.write_bytes(statutes_pdf()[:300])
     with pytest.raises(UserError, match="pas un PDF"):
         app.service(GrantsService).attach_files(id_, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, [file])
@@ -804,7 +823,9 @@ def test_a_pdf_that_does_not_open_is_no_paper(app: Application, tmp_path: Path) 
 
 
 def test_an_import_that_brings_nothing_says_why(app: Application, tmp_path: Path) -> None:
-    id_, fair, file = granted(app), granted(app, action="Salon"), tmp_path / "balance.csv"
+    id_ = granted(app)
+    fair = granted(app, action="Salon")
+    file = tmp_path / "balance.csv"
     file.write_text("Libellé;Montant\nAffiches;1 200,50", "utf-8")
     app.service(GrantsService).import_expenses(id_, file)
     for grant_id, message in ((id_, "déjà importées"), (fair, "Affiches")):
@@ -853,10 +874,8 @@ def test_the_page_tells_what_the_account_would_say_of_the_ceiling(app: Applicati
     id_ = granted(app, 12_000, year_from=2027)
     app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
     spend(app, id_, "Salaires", 58_500, 63_000, year=2027)
-    (page,), (dossier,) = (
-        grants_text.iter_funding_warnings(app.service(GrantsService).detail(id_)),
-        list_dossier_warnings(app.service(GrantsService).dossier(id_)),
-    )
+    (page,) = grants_text.iter_funding_warnings(app.service(GrantsService).detail(id_))
+    (dossier,) = list_dossier_warnings(app.service(GrantsService).dossier(id_))
     assert plain(page.text) == "D’après les dépenses payées à ce jour, la subvention dépasse son plafond de 300 €"
     assert (page.tone, page.detail) == ("info", dossier.detail)
 

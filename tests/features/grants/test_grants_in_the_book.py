@@ -107,7 +107,8 @@ def test_a_payment_typed_in_the_book_is_the_planned_advance_while_it_exists(app:
 
 
 def test_income_tied_to_no_grant_is_reported_and_is_tied_rather_than_typed_again(app: Application) -> None:
-    id_, income = granted(app, 5000), book(app, 3000, CategoryKey.GRANTS)
+    id_ = granted(app, 5000)
+    income = book(app, 3000, CategoryKey.GRANTS)
     assert app.reports.report(2026).value("subsidies") == 300_000
     with pytest.raises(DuplicatePaymentError):
         pay(app, id_, 3000)
@@ -116,9 +117,12 @@ def test_income_tied_to_no_grant_is_reported_and_is_tied_rather_than_typed_again
 
 
 def test_picked_expenses_follow_their_transactions_and_bring_their_receipts(app: Application) -> None:
-    service, id_, fair = app.service(GrantsService), granted(app), granted(app, action="Salon")
+    service = app.service(GrantsService)
+    id_ = granted(app)
+    fair = granted(app, action="Salon")
     rent = book(app, -600, CategoryKey.RENT, receipt=ReceiptFile(name="bail.jpg", content=b"jpeg"))
-    insurance, late = book(app, -100, CategoryKey.INSURANCE), book(app, -50, CategoryKey.RENT, date(2027, 1, 5))
+    insurance = book(app, -100, CategoryKey.INSURANCE)
+    late = book(app, -50, CategoryKey.RENT, date(2027, 1, 5))
     share(app, fair, 30, rent)
     lock(app)
     assert_undoable(app, lambda: share(app, id_, 50, rent, insurance, late))
@@ -131,7 +135,8 @@ def test_picked_expenses_follow_their_transactions_and_bring_their_receipts(app:
 
 def test_nothing_is_given_back_of_money_that_never_came(app: Application) -> None:
     """EVT-11"""
-    service, id_ = app.service(GrantsService), granted(app, 45_000)
+    service = app.service(GrantsService)
+    id_ = granted(app, 45_000)
     service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=50))
     share(app, id_, 100, book(app, -77_000, CategoryKey.SALARIES))
     pay(app, id_, 22_500)
@@ -139,7 +144,9 @@ def test_nothing_is_given_back_of_money_that_never_came(app: Application) -> Non
 
 
 def test_an_import_adds_to_the_book_only_what_is_not_there(app: Application, tmp_path: Path) -> None:
-    service, id_, file = app.service(GrantsService), granted(app), tmp_path / "balance.csv"
+    service = app.service(GrantsService)
+    id_ = granted(app)
+    file = tmp_path / "balance.csv"
     cash = next(account.id for account in app.ledger.accounts() if account.kind is AccountKind.CASH)
     for amount, key in ((-600, CategoryKey.RENT), (-700, CategoryKey.RENT), (-420, CategoryKey.OTHER_EXPENSES)):
         book(app, amount, key)
@@ -153,7 +160,10 @@ def test_an_import_adds_to_the_book_only_what_is_not_there(app: Application, tmp
 
 
 def test_an_import_for_a_locked_year_books_on_the_first_open_day_and_says_so(app: Application, tmp_path: Path) -> None:
-    service, id_, file, notices = app.service(GrantsService), granted(app), tmp_path / "balance.csv", list[str]()
+    service = app.service(GrantsService)
+    id_ = granted(app)
+    file = tmp_path / "balance.csv"
+    notices = list[str]()
     lock(app)
     app.changes.subscribe(lambda changes: notices.extend(changes.notices))
     file.write_text("Libellé;Payé\nAffiches;90", "utf-8")
@@ -164,7 +174,8 @@ def test_an_import_for_a_locked_year_books_on_the_first_open_day_and_says_so(app
 
 
 def test_a_new_amount_for_a_locked_decision_says_its_date(app: Application) -> None:
-    id_, notices = granted(app), list[str]()
+    id_ = granted(app)
+    notices = list[str]()
     lock(app)
     app.changes.subscribe(lambda changes: notices.extend(changes.notices))
     app.service(GrantsService).record_decision(

@@ -30,7 +30,8 @@ def members(app: Application) -> dict[str, int]:
     settle(app, siret=SIRET)
     with app.store.write("Sample") as unit:
         party = unit.load(Party, party_ids["Écume"])
-        party.siret, party.name = BUYER, "Écume & <Fils>"
+        party.siret = BUYER
+        party.name = "Écume & <Fils>"
     return party_ids
 
 

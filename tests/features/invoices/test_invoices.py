@@ -97,7 +97,8 @@ def test_the_tax_is_taken_out_of_what_is_owed(total: str, taxation: Taxation, co
 
 @given(st.lists(st.decimals(-100, 1000, places=2), min_size=1, max_size=5), st.sampled_from(Taxation))
 def test_the_lines_add_up_to_the_net_of_the_whole(amounts: list[Decimal], taxation: Taxation) -> None:
-    euro, nothing = get_currency("EUR"), Decimal(0)
+    euro = get_currency("EUR")
+    nothing = Decimal(0)
     assert (sum(compute_net_amounts(amounts, nothing, taxation, euro)),) == compute_net_amounts(
         [sum(amounts)], nothing, taxation, euro
     )
@@ -311,7 +312,8 @@ def printed(app: Application, invoice_id: int, file: Path, *, is_updated: bool =
 def test_an_invoice_is_printed_again_as_it_was_issued_or_on_demand_with_its_payments(
     app: Application, members: dict[str, int], tmp_path: Path
 ) -> None:
-    (invoice_id,), file = issue(app, members["Horizon"]), tmp_path / "facture.pdf"
+    (invoice_id,) = issue(app, members["Horizon"])
+    file = tmp_path / "facture.pdf"
     before = printed(app, invoice_id, file)
     pay(app, members["Horizon"], "1200")
     assert printed(app, invoice_id, file) == before
@@ -321,7 +323,8 @@ def test_an_invoice_is_printed_again_as_it_was_issued_or_on_demand_with_its_paym
 def test_an_invoice_that_was_sent_is_printed_again_byte_for_byte_until_it_is_cancelled(
     app: Application, members: dict[str, int], tmp_path: Path
 ) -> None:
-    party_id, file = members["Écume"], tmp_path / "facture.pdf"
+    party_id = members["Écume"]
+    file = tmp_path / "facture.pdf"
     (invoice_id,) = issue(app, party_id)
     send(app, app.service(InvoicesService).prepare_invoices((invoice_id,)), party_id)
     (sent,) = accept(app)
@@ -366,7 +369,8 @@ def test_a_reminder_carries_the_call_and_on_demand_the_bank_details(app: Applica
     party_id = members["Horizon"]
     for year in (2027, 2026):
         send(app, app.dues_letters.prepare_calls(year), party_id)
-    later, earlier = accept(app), accept(app)
+    later = accept(app)
+    earlier = accept(app)
     letters = app.dues_letters.prepare_reminders()
     send(app, letters, party_id)
     assert accept(app)[1:] == (*earlier, *later)
@@ -395,7 +399,8 @@ def test_an_invoiced_due_stays_protected_while_invoices_are_off(app: Application
 
 def test_cancelling_an_invoiced_due_issues_its_credit_note(app: Application, members: dict[str, int]) -> None:
     issue(app, members["Écume"])
-    due, seen = due_of(app, members["Écume"]), list[Changes]()
+    due = due_of(app, members["Écume"])
+    seen = list[Changes]()
     app.store.changes.subscribe(seen.append)
     app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Démission"))
     assert numbers(app) == ["FAC-2027-0001", "AV-2027-0001"]
@@ -408,7 +413,8 @@ def test_a_credit_note_ends_the_debt_and_its_vat_unless_it_is_still_owed(
 ) -> None:
     """TRE-13."""
     settle(app, siret=SIRET)
-    service, due = app.service(InvoicesService), due_of(app, members["Écume"])
+    service = app.service(InvoicesService)
+    due = due_of(app, members["Écume"])
     app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20)))
     pay(app, members["Écume"], "200")
     (invoice,) = issue(app, members["Écume"], taxation=Taxation.VAT)
@@ -436,7 +442,8 @@ def test_a_training_is_invoiced_to_the_company_and_credited_when_withdrawn(
 ) -> None:
     """EVT-01."""
     settle(app, siret=SIRET)
-    service, place = app.service(InvoicesService), register_for_training(app, organisation_id=members["Écume"])
+    service = app.service(InvoicesService)
+    place = register_for_training(app, organisation_id=members["Écume"])
     letters = service.prepare_invoices(
         service.issue_invoices(IssueInvoices(due_ids=(place.receivable_id,), taxation=Taxation.VAT))
     )
@@ -455,7 +462,8 @@ def test_a_training_is_invoiced_to_the_company_and_credited_when_withdrawn(
 
 
 def test_a_credited_place_stays_free_when_it_is_then_withdrawn(app: Application, members: dict[str, int]) -> None:
-    service, place = app.service(InvoicesService), register_for_training(app, organisation_id=members["Écume"])
+    service = app.service(InvoicesService)
+    place = register_for_training(app, organisation_id=members["Écume"])
     (invoice,) = service.issue_invoices(
         IssueInvoices(due_ids=(place.receivable_id,), taxation=Taxation.EXEMPT_TRAINING)
     )
@@ -491,7 +499,8 @@ def test_a_non_member_is_invoiced_at_the_typed_address_and_not_chased_before_the
     app: Application, kind: PartyKind
 ) -> None:
     category = next(row for row in app.ledger.categories() if row.key is CategoryKey.SPONSORING)
-    called_on, service = app.today - timedelta(days=60), app.service(InvoicesService)
+    called_on = app.today - timedelta(days=60)
+    service = app.service(InvoicesService)
     sale = SaveReceivable(
         called_on=called_on,
         amount=Decimal(800),

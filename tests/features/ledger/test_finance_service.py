@@ -118,7 +118,8 @@ def test_the_only_cash_box_and_a_given_category_cannot_be_deleted(book: Applicat
 def test_the_second_user_who_pays_a_bill_waits_and_is_refused(
     book: Application, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    bill_id, second = add_bill(book), list[Future[int]]()
+    bill_id = add_bill(book)
+    second = list[Future[int]]()
 
     def start_second_user(unit: WriteUnit) -> None:
         second.append(pool.submit(pay_bill, other, bill_id, 600))
@@ -134,9 +135,11 @@ def test_the_second_user_who_pays_a_bill_waits_and_is_refused(
 
 
 def test_the_commands_record_a_year_under_the_users_own_names(run, tmp_path: Path) -> None:
-    file, year = tmp_path / "club.secretariat", date.today().year - 1
+    file = tmp_path / "club.secretariat"
+    year = date.today().year - 1
     run("new", file, "--name", "Club")
-    finance, on = ("--db", file, "finance"), ("--on", f"{year}-03-12")
+    finance = ("--db", file, "finance")
+    on = ("--on", f"{year}-03-12")
     run(*finance, "account", "add", "CIC", "--kind", "bank", "--opening", "1200", "--on", f"{year}-01-01")
     run(*finance, "account", "add", "Livret A", "--kind", "savings", "--opening", "3000", "--on", f"{year}-01-01")
     run(*finance, "category", "add", "Buvette", "--kind", "income")

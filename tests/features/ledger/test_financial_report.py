@@ -30,7 +30,8 @@ from tests.helpers.club import create_club
 from tests.helpers.club_year import LATER_DAY, add_debt, enter_club_year, find_category, record, settle_debt
 from tests.helpers.proofreading import extract_pdf_text
 
-CASH, ACCRUAL = AccountingBasis.CASH, AccountingBasis.ACCRUAL
+CASH = AccountingBasis.CASH
+ACCRUAL = AccountingBasis.ACCRUAL
 
 
 @pytest.fixture
@@ -126,7 +127,8 @@ def test_vat_is_held_pro_rata_on_the_cash_basis_and_is_exact_once_all_is_paid(cl
 
 @pytest.mark.parametrize("basis", AccountingBasis)
 def test_vat_added_later_changes_no_earlier_entry(cluster: Application, basis: AccountingBasis) -> None:
-    sale, year_end = add_debt(cluster, "100", CategoryKey.SERVICES, date(2026, 11, 2)), date(2026, 12, 31)
+    sale = add_debt(cluster, "100", CategoryKey.SERVICES, date(2026, 11, 2))
+    year_end = date(2026, 12, 31)
     settle_debt(cluster, sale, "60", date(2026, 12, 1))
     with cluster.store.read() as unit:
         before = load_entries(unit.session, basis, year_end)
@@ -161,7 +163,8 @@ def test_a_debt_given_up_in_a_period_locked_before_the_upgrade_still_reduces_its
 
 def test_an_unpaid_bill_is_to_pay_and_is_an_expense_on_the_accrual_basis_only(cluster: Application) -> None:
     add_debt(cluster, "-90", CategoryKey.RENT, date(2027, 2, 1))
-    accrued, paid = cluster.ledger.report(2027), cluster.ledger.report(2027, CASH)
+    accrued = cluster.ledger.report(2027)
+    paid = cluster.ledger.report(2027, CASH)
     assert (accrued.expenses, paid.expenses, accrued.to_pay, paid.to_pay, paid.owed) == (90, 0, 90, 90, 0)
     assert paid.accounts == ()
     assert_figures_equal_their_lists(cluster, accrued)
@@ -208,9 +211,11 @@ def test_the_activity_report_quotes_the_financial_report_until_it_is_frozen(club
 
 
 def test_the_command_prints_the_report_and_writes_its_workbook(run, tmp_path: Path) -> None:
-    file, workbook = tmp_path / "club.secretariat", tmp_path / "comptes.xlsx"
+    file = tmp_path / "club.secretariat"
+    workbook = tmp_path / "comptes.xlsx"
     run("new", file, "--name", "Club")
-    finance, day = ("--db", file, "finance"), date(date.today().year - 1, 3, 2)
+    finance = ("--db", file, "finance")
+    day = date(date.today().year - 1, 3, 2)
     run(*finance, "account", "add", "Banque", "--opening", "100", "--on", f"01/01/{day.year}")
     run(*finance, "expense", "12,50", "--account", "Banque", "--category", "Assurance", "--on", f"{day:%d/%m/%Y}")
     printed = json.loads(run(*finance, "report", "--year", day.year, "--json", "--xlsx", workbook).out)

@@ -142,7 +142,8 @@ def test_personal_letters_share_one_address_and_return_together(
 
 
 def test_household_and_guardian_get_one_label_each(app: Application, families: Families) -> None:
-    patrick, brigitte = add_person(app, "Patrick Lemoine"), add_person(app, "Brigitte Morel", street="", city="")
+    patrick = add_person(app, "Patrick Lemoine")
+    brigitte = add_person(app, "Brigitte Morel", street="", city="")
     app.members.group_into_household([patrick, brigitte])
     draft = load_address_labels(app, app.members.active_ids(), Progress())
     names = ["Jean-Pierre et Monique BARBIER", "Sophie MARTIN", "Patrick LEMOINE et Brigitte MOREL"]

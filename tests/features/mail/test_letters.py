@@ -26,7 +26,10 @@ from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.setup_cache import cached_setup
 
 CALLS = ("Madame, chère adhérente,", "Monsieur, cher adhérent,", "Madame, chère adhérente,", "Madame, Monsieur, cher")
-WOMAN, MAN, NOBODY, PERSON = "Abeille Data", "Écume & Fils", "Orme Conseil", "Inès Hamon"
+WOMAN = "Abeille Data"
+MAN = "Écume & Fils"
+NOBODY = "Orme Conseil"
+PERSON = "Inès Hamon"
 
 
 @pytest.fixture(params=["EUR", "XPF"])

@@ -81,7 +81,8 @@ def test_no_kind_of_email_leaves_for_a_deceased_member(app: Application) -> None
     with app.store.write("Kinds set") as unit:  # queuing each kind as such would need its meeting, debt or event
         for mailing, kind in mailings.items():
             row = unit.get(Mailing, mailing)
-            row.kind, row.about_id = kind, 0
+            row.kind = kind
+            row.about_id = 0
     mark_deceased(app, marc)
     assert send_all(app) == []
     assert {row.reply for mailing in mailings for row in app.outbox.messages(mailing)} == {"deceased"}
@@ -93,13 +94,15 @@ def test_no_email_meant_for_members_leaves_for_one_who_resigned(app: Application
     mailing = queue_messages(app, build_email(marc, "Marc", ADDRESS))
     with app.store.write("Kind set") as unit:
         row = unit.get(Mailing, mailing)
-        row.kind, row.about_id = kind, 0
+        row.kind = kind
+        row.about_id = 0
     app.members.change_state(ChangeState(party_id=marc, state=State.RESIGNED, since=app.today))
     assert (send_all(app), [row.reply for row in app.outbox.messages(mailing)]) == ([], ["left"])
 
 
 def test_an_email_shared_with_a_deceased_member_leaves_for_the_survivor(app: Application) -> None:
-    marc, anne = add_person(app, "Marc"), add_person(app, "Anne")
+    marc = add_person(app, "Marc")
+    anne = add_person(app, "Anne")
     queue_messages(app, replace(build_email(marc, "Marc", ADDRESS), also_for=(build_email(anne, "Anne", ADDRESS),)))
     mark_deceased(app, marc)
     assert send_all(app) == ["Anne"]

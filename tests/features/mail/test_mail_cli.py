@@ -63,7 +63,8 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
     refused = run("--db", file, "mail", "send")
     assert (refused.code, "Pas d’adresse d’envoi" in refused.err) == (1, True)
     assert "--refusals" in run("--db", file, "mail", "refusals").err
-    refuses, box = {"un@asso.example": "552 5.2.2 full"}, FakeMailbox()
+    refuses = {"un@asso.example": "552 5.2.2 full"}
+    box = FakeMailbox()
     with mail_server(SmtpBehaviour(rcpt_replies=refuses)) as server, mailbox_server(box) as mailbox:
         monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
         mail_account = account(server)

@@ -94,7 +94,8 @@ def test_each_reader_gets_his_own_message_with_its_files(
     assert message["From"].addresses[0].display_name == "Arvenne, « Numérique »"
     assert message["Message-ID"].endswith("@asso.example>")
     assert message["X-Unsent"] is None
-    text, page = message.get_body(("plain",)), message.get_body(("html",))
+    text = message.get_body(("plain",))
+    page = message.get_body(("html",))
     assert text is not None
     assert page is not None
     assert text.get_content().replace("\r\n", "\n") == "Bonjour Abeille & Fils, SARL,\n.\nÀ bientôt\n"
@@ -262,7 +263,8 @@ def test_too_many_messages_is_no_failure_of_anybody(app: Application, serve: Ser
     result = app.deliver(progress)
     assert (result.sent, result.halt, result.until) == (0, SendingHaltReason.LIMIT, clock.now() + timedelta(minutes=15))
     assert progress.rests == [1, 2, 4, 8, 16, 32]  # twice as slow each time, then not at all for a while
-    server.behaviour.on_sender, server.behaviour.rcpt_replies = "250 ok", {}
+    server.behaviour.on_sender = "250 ok"
+    server.behaviour.rcpt_replies = {}
     clock.instant += timedelta(minutes=15)
     assert app.deliver().sent == 10
 
@@ -518,8 +520,10 @@ STILL_ITS_OWN = ("only closed", "renamed", "its copy was worked in", "opened by 
 def test_what_waited_in_a_copy_does_not_leave_a_second_time(
     app: Application, serve: Serve, clock: FixedClock, way: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    server, file = serve(), Path(app.store.target)
-    mailing, backup = write_to(app, "abeille"), app.backup_now()
+    server = serve()
+    file = Path(app.store.target)
+    mailing = write_to(app, "abeille")
+    backup = app.backup_now()
     assert backup is not None
     by_hand = file.with_stem("asso - Copie")
     with raw_connection(file) as open_one, closing(sqlite3.connect(by_hand)) as copy:

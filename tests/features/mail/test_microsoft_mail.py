@@ -101,7 +101,9 @@ def test_the_server_written_in_an_account_never_gets_a_token(microsoft: FakeMicr
 
 
 def test_a_cancelled_sign_in_ignores_a_forged_answer_and_stops_listening(microsoft: FakeMicrosoft) -> None:
-    progress, ports, statuses = Progress(), [], []
+    progress = Progress()
+    ports = []
+    statuses = []
 
     def forge_and_cancel(url: str) -> None:
         redirect = parse_qs(urlsplit(url).query)["redirect_uri"][0]

@@ -174,7 +174,8 @@ def test_what_is_written_again_takes_the_place_of_what_waits(app: Application, c
         about = {"kind": "invitation", "about_table": "event", "about_id": 7}
         return app.outbox.enqueue(QueueMailing(title="Invitation", messages=messages, **about))  # type: ignore[arg-type]
 
-    first, second = write(party_id, other), write(party_id)
+    first = write(party_id, other)
+    second = write(party_id)
     assert [row.party_id for row in app.outbox.messages(first)] == [other]
     assert set(app.outbox.previous_messages("invitation", "event", 7)) == {party_id, other}
     app.undo()
@@ -208,7 +209,9 @@ def test_a_letter_that_came_back_is_printed_again_for_the_address_of_today(app: 
         category = unit.add(Category(name="Entreprises")).id
         unit.add(Membership(party_id=party_id, number="7", category_id=category, joined_on=date(2020, 1, 1)))
         party = unit.get(Party, party_id)
-        party.street, party.postcode, party.city = "1 rue du Port", "79000", "Niort"
+        party.street = "1 rue du Port"
+        party.postcode = "79000"
+        party.city = "Niort"
     buffer = BytesIO()
     with PdfWriter(buffer, title="Lettre", author="Amis") as document:
         document.add_page(document.new_canvas())
@@ -416,7 +419,8 @@ def _give_address(app: Application) -> int:
 
 
 def test_a_refused_e_mail_goes_by_post_once_there_is_an_address(app: Application) -> None:
-    message_id, pages = _refused(app, "550 5.1.1 unknown"), BytesIO()
+    message_id = _refused(app, "550 5.1.1 unknown")
+    pages = BytesIO()
     with pytest.raises(UserError, match="adresse postale"):
         app.outbox.resend([message_id], by_post=True)
     party_id = _give_address(app)

@@ -266,17 +266,16 @@ def held(app: Application, text: Correspondence, meanwhile: Callable[[], object]
 @pytest.mark.usefixtures("post")
 def test_nobody_is_asked_to_sign_a_former_text_or_what_he_has_signed(app: Application) -> None:
     first = newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN]
-    charter, ask = charters.write(app), app.service(CharterDocumentsService).build_requests
+    charter = charters.write(app)
+    ask = app.service(CharterDocumentsService).build_requests
     assert held(app, ask(charter), lambda: charters.write(app, charter)) == [StaleReason.TEXT] * 2
     assert held(app, ask(charter), lambda: charters.sign(app, charter, first)) == ["", StaleReason.ANSWERED]
 
 
 @pytest.mark.usefixtures("post")
 def test_a_signature_that_was_taken_back_is_not_certified(app: Application) -> None:
-    first, charter = (
-        newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN],
-        charters.write(app, is_open=True),
-    )
+    first = newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN]
+    charter = charters.write(app, is_open=True)
     charters.sign(app, charter, first)
     gone, _stays = (charters.sign(app, charter, name=name, email=f"a@{name}.example") for name in ("aube", "brise"))
     back = WithdrawSignature(id=gone, withdrawn_on=app.today)
@@ -289,7 +288,8 @@ def test_a_signature_that_was_taken_back_is_not_certified(app: Application) -> N
 def test_a_release_stays_once_corrected_and_for_who_refused_since(app: Application, changes: dict[str, bool]) -> None:
     newsletter_sample.add_newsletter_readers(app)
     first, _other = (press.contact(app, name, accepts_embargo=True) for name in ("Aube", "Brise"))
-    release_id, letters = press.release(app), app.service(PressDocumentsService).build_letters
+    release_id = press.release(app)
+    letters = app.service(PressDocumentsService).build_letters
     embargo = {"embargo_on": app.today + timedelta(days=1), "embargo_time": time(6)}
     assert (
         held(app, letters(release_id), lambda: press.release(app, id=release_id, **embargo)) == [StaleReason.TEXT] * 2

@@ -90,7 +90,8 @@ def test_every_letter_is_delivered_as_it_may_be_recorded(kind: TemplateType) -> 
 
 @kinds
 def test_a_paragraph_switched_off_is_not_printed_and_comes_back_identical(kind: TemplateType) -> None:
-    text, values = TEXTS[kind.name], build_example_fields(kind)
+    text = TEXTS[kind.name]
+    values = build_example_fields(kind)
 
     def printed(template_text: str) -> list[str]:
         return [

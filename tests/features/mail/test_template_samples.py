@@ -18,7 +18,8 @@ pytestmark = pytest.mark.both_databases
 def test_an_association_without_members_sees_each_letter_on_its_own_paper(app: Application) -> None:
     add_association(app)
     for kind in TEMPLATES:
-        text, pages = build_template_sample(app, kind.name), BytesIO()
+        text = build_template_sample(app, kind.name)
+        pages = BytesIO()
         assert (text.kind, bool(text.remark)) == (kind.name, True)
         text.write_pages(pages, text.addressees, ())
         assert "Caillou" in extract_pdf_text(pages.getvalue())

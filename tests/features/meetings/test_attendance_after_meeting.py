@@ -20,7 +20,8 @@ from tests.helpers.services.meetings_sample import MeetingSample, prepare
 def sample(app: Application, clock: FixedClock) -> MeetingSample:
     """Close a sitting where Abeille came with Tramontane's proxy."""
     sample = prepare(app)
-    meeting_id, holder_id = sample.meeting_id, sample.members["Abeille"]
+    meeting_id = sample.meeting_id
+    holder_id = sample.members["Abeille"]
     app.proxies.record(RecordProxy(meeting_id=meeting_id, giver_id=sample.members["Tramontane"], holder_id=holder_id))
     clock.instant = datetime(2027, 6, 17, 16, 30, tzinfo=UTC)
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=holder_id))

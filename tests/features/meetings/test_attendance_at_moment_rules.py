@@ -97,7 +97,8 @@ def given_to(id_: int, giver: int, holder: int) -> ReceivedProxy:
     return ReceivedProxy(id=id_, giver_id=giver, holder_id=holder, received_at=EARLIER + timedelta(seconds=id_))
 
 
-ROOM, REMOTE = range(10, 41), range(50, 62)
+ROOM = range(10, 41)
+REMOTE = range(50, 62)
 GIVERS = range(70, 79)
 # Two of those in the room hold three pouvoirs in all, the others are spread over those who stay.
 HOLDERS = (10, 10, 11, 20, 21, 22, 23, 24, 25)

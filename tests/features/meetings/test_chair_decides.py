@@ -50,7 +50,10 @@ class Assembly:
     """Run an assembly that needs three members of five. Brume has not paid. Each step takes a minute."""
 
     def __init__(self, app: Application, clock: FixedClock, sample: MeetingSample) -> None:
-        self.app, self.clock, self.id, self.members = app, clock, sample.meeting_id, sample.members
+        self.app = app
+        self.clock = clock
+        self.id = sample.meeting_id
+        self.members = sample.members
 
     def set_rules(self, **rules: object) -> None:
         for name, value in rules.items():
@@ -336,7 +339,8 @@ def test_who_pays_after_a_vote_votes_from_then_on(app: Application, assembly: As
     assembly.arrive("Abeille", "Tramontane", "Brume")
     assembly.open()
     assembly.adopt(first, 2)
-    before, totals = app.voting.vote_detail(first), app.minutes.attendance_sheet(assembly.id).totals
+    before = app.voting.vote_detail(first)
+    totals = app.minutes.attendance_sheet(assembly.id).totals
     assembly.admit("Brume")
     app.undo()
     assembly.admit("Brume")

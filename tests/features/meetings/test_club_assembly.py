@@ -72,7 +72,8 @@ def load_entries(app: Application, meeting_id: int) -> dict[int, RollEntry]:
 
 
 def read_convocation(app: Application, meeting_id: int, party_id: int) -> str:
-    letters, file = app.meetings.convocation_letters(meeting_id), io.BytesIO()
+    letters = app.meetings.convocation_letters(meeting_id)
+    file = io.BytesIO()
     letters.write_pages(file, [row for row in letters.addressees if row.party_id == party_id], {"convocation"})
     return " ".join(extract_pdf_text(file.getvalue()).split())
 

@@ -13,7 +13,8 @@ def counts(*, way: VoteChannel = VoteChannel.ALL, **votes: int) -> tuple[GroupTa
 
 
 def test_only_the_number_that_was_typed_is_written() -> None:
-    typed, now = counts(for_count=45), counts(for_count=30, against_count=5)
+    typed = counts(for_count=45)
+    now = counts(for_count=30, against_count=5)
     assert merge_edited_counts(counts(for_count=30), typed, now) == counts(for_count=45, against_count=5)
 
 

@@ -159,7 +159,8 @@ def test_letters_are_printed_in_the_order_of_the_envelopes_with_the_documents_be
     )
     letters = app.meetings.convocation_letters(meeting)
     chosen = letters.addressees[::-1]
-    plain, joined = BytesIO(), BytesIO()
+    plain = BytesIO()
+    joined = BytesIO()
     letters.write_pages(plain, chosen, ())
     letters.write_pages(joined, chosen, [enclosure.key for enclosure in letters.enclosures])
     assert text_of(plain).index("Enveloppe 1 : lettre 1 sur 2") < text_of(plain).index("Enveloppe 1 : lettre 2 sur 2")

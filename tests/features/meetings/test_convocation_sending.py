@@ -166,7 +166,8 @@ def test_what_joined_the_agenda_between_making_and_sending_was_not_announced(
 def test_convocations_noted_as_sent_are_withdrawn_only_after_their_sending(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     convoke(app, sample.meeting_id, tmp_path / "a.pdf")
-    undo_entry, count = app.undo_log.next_undo(), state(app, sample)[1]
+    undo_entry = app.undo_log.next_undo()
+    count = state(app, sample)[1]
     mark_convocations_sent(app, sample.meeting_id)
     before = dump_tables(app.store)
     with pytest.raises(AlreadySentError):

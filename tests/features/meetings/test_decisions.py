@@ -34,7 +34,8 @@ def decide(app: Application, meeting_id: int, text: str, due_on: date | None = N
 
 
 def test_a_decision_takes_the_next_reference_of_its_series_and_month(app: Application) -> None:
-    may, june = board(app, date(2027, 5, 11)), board(app, date(2027, 6, 8))
+    may = board(app, date(2027, 5, 11))
+    june = board(app, date(2027, 6, 8))
     first = assert_undoable(app, lambda: decide(app, may, "Renvoyer la charte"))
     decide(app, may, "Relancer la mairie")
     decide(app, june, "Acheter un micro")

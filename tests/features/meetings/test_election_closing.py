@@ -115,7 +115,8 @@ def test_the_minutes_tell_a_declined_seat_after_the_round_that_it_follows(app: A
     app.voting.withdraw_candidate(hugo)
     hold_round(board, clock, election, {noé: 9})
     text = minutes_text(board)
-    second, third = text.index("**Deuxième tour**"), text.index("**Troisième tour**")
+    second = text.index("**Deuxième tour**")
+    third = text.index("**Troisième tour**")
     for sentence in ("M. Hugo Delmas, élu, renonce à son poste.", "Mme Léa Guérin, élue, renonce à son poste."):
         assert second < text.index(sentence) < third
     assert "M. Noé Prigent est **élu**. Un poste reste vacant." in text
@@ -203,7 +204,8 @@ def reopened(app: Application, election: int) -> None:
     with app.store.write("Before") as unit:
         unit.get(Election, election).is_closed = False
         for candidate in unit.session.scalars(select(Candidate).where(Candidate.mandate_id.is_not(None))):
-            mandate, candidate.mandate_id = unit.get(Mandate, candidate.mandate_id or 0), None
+            mandate = unit.get(Mandate, candidate.mandate_id or 0)
+            candidate.mandate_id = None
             unit.session.flush()
             unit.delete(mandate)
 
@@ -377,7 +379,8 @@ def test_a_mandate_in_the_way_of_a_seat_is_told_from_the_candidacy_on(
 ) -> None:
     board = board_in_session(app, clock)
     election = add_election(board, seats=1)
-    body, person = app.voting.election(election).body_id, board.people["Hugo"]
+    body = app.voting.election(election).body_id
+    person = board.people["Hugo"]
     app.committees.save_mandate(SaveMandate(body_id=body, person_id=person, starts_on=since, planned_end_on=until))
     (hugo,) = stand(board, election, "Hugo")
     warned = format_reasons(app.voting.election(election).candidates[0].warnings)

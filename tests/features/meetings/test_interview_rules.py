@@ -46,7 +46,8 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
 from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers
 from tests.helpers.statutes_pdf import PAGES
 
-AGO, AGE = MeetingKind.ORDINARY, MeetingKind.EXTRAORDINARY
+AGO = MeetingKind.ORDINARY
+AGE = MeetingKind.EXTRAORDINARY
 DAY = date(2027, 6, 17)
 
 
@@ -278,17 +279,16 @@ def test_statutes_in_plain_words_are_read_and_no_former_word_is_added_to_them(ke
         " participants et représentés.\nArticle 16 - Modification des statuts\nUn quart des membres doit être présent."
         " La seconde assemblée se tient huit jours plus tard au moins, sans quorum."
     )
-    line, passage = (
-        QUESTIONS_BY_KEY[key].main,
-        find_statutes_passage(QUESTIONS_BY_KEY[key], split_statutes_sentences([text])),
-    )
+    line = QUESTIONS_BY_KEY[key].main
+    passage = find_statutes_passage(QUESTIONS_BY_KEY[key], split_statutes_sentences([text]))
     assert passage is not None
     filled = passage.fill_blanks(line, line.default_values() | ({"mode": ("clear",)} if key == "notice" else {}))
     assert " ; ".join(words for words, name in line.iter_pieces(filled) if name).split() == expected.split()
 
 
 HANDS = "Les délibérations sont prises à main levée, excepté l’élection des membres du conseil."
-YES, NO = "est autorisé", "n’est pas autorisé"
+YES = "est autorisé"
+NO = "n’est pas autorisé"
 
 
 @pytest.mark.parametrize(
@@ -399,7 +399,8 @@ def test_the_term_of_the_board_is_read_further_in_its_article_and_is_nobody_else
 )
 def test_who_may_demand_an_assembly_is_not_read_as_its_majority(demand: str) -> None:
     """AGM-14"""
-    text, question = f"Article 12 - Assemblée extraordinaire\n{demand}", QUESTIONS_BY_KEY["change"]
+    text = f"Article 12 - Assemblée extraordinaire\n{demand}"
+    question = QUESTIONS_BY_KEY["change"]
     assert find_statutes_passage(question, split_statutes_sentences([text])) is None
     text += " Les statuts sont modifiés sur proposition du conseil à la majorité des trois quarts."
     passage = find_statutes_passage(question, split_statutes_sentences([text]))
@@ -412,7 +413,8 @@ def test_the_board_and_the_bureau_have_their_own_quorum_proxies_and_casting_vote
         "board_meeting.board_proxies | 9 | 2 pouvoirs\nboard_meeting.board_tie | 9 | {}\n"
         "board_meeting.bureau_quorum | 10 | la moitié au moins"
     ).format(QUESTIONS_BY_KEY["tie"].main.blanks["decides"].format_value((True,)))
-    board, bureau = rules_of(text, MeetingKind.BOARD), rules_of(text, MeetingKind.BUREAU)
+    board = rules_of(text, MeetingKind.BOARD)
+    bureau = rules_of(text, MeetingKind.BUREAU)
     assert (board.sets_quorum, board.sets_proxies, board.max_proxies, board.casting_vote) == (False, True, 2, True)
     assert (bureau.sets_quorum, bureau.sets_proxies, bureau.casting_vote) == (True, False, False)
     assert rules_of(text, MeetingKind.COMMISSION).leaves_informal(MeetingKind.COMMISSION)

@@ -251,7 +251,8 @@ def test_a_card_or_a_number_names_its_member(app: Application, clock: FixedClock
     sample = prepare(app)
     clock.instant = at(18, 0)
     number = next(e.number for e in app.live_meeting.detail(sample.meeting_id).electors if e.name == "Abeille Data")
-    key, meeting = app.association.detail().card_key, sample.meeting_id
+    key = app.association.detail().card_key
+    meeting = sample.meeting_id
     for refused in (
         build_card_code(key, number, date(2025, 12, 31)),
         build_card_code("forged", number, date(2027, 12, 31)),

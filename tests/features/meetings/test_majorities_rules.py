@@ -23,7 +23,8 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
     decide_by_majority,
 )
 
-HALF, TWO_THIRDS = Fraction(1, 2), Fraction(2, 3)
+HALF = Fraction(1, 2)
+TWO_THIRDS = Fraction(2, 3)
 # TV-AG-06: 184 on the roll, 120 present and represented of whom 104 present, 116 took part.
 BALLOT = VoteTally(for_count=57, against_count=40, abstention_count=12, blank_count=5, null_count=2)
 ROOM = MajorityBaseTotals(present=104, represented=16, roll=184)
@@ -114,7 +115,8 @@ counts = st.integers(0, 300)
 
 def test_casting_vote_does_not_override_a_blocking_opposition() -> None:
     rule = MajorityRule(fraction=Fraction(1, 10), base=MajorityBase.CONSENT, is_strict=False, has_casting_vote=True)
-    tie, bases = VoteTally(for_count=1, against_count=1), MajorityBaseTotals(present=2, represented=0, roll=2)
+    tie = VoteTally(for_count=1, against_count=1)
+    bases = MajorityBaseTotals(present=2, represented=0, roll=2)
     assert not decide_by_majority(tie, rule, bases, BallotChoice.FOR).is_adopted
     assert not decide_by_majority(tie, rule, bases).awaits_casting
 
@@ -172,7 +174,8 @@ def test_the_rules_of_votes_know_no_float() -> None:
 
 @given(st.integers(0, 200), st.integers(0, 200))
 def test_the_votes_that_are_said_to_be_needed_of_those_cast_suffice_and_one_less_does_not(yes: int, no: int) -> None:
-    rule, cast = MajorityRule(fraction=None), yes + no + 1
+    rule = MajorityRule(fraction=None)
+    cast = yes + no + 1
     needed = decide_by_majority(VoteTally(for_count=yes, against_count=no + 1), rule, ROOM).needed
     for votes in (needed, needed - 1):
         outcome = decide_by_majority(VoteTally(for_count=votes, against_count=cast - votes), rule, ROOM)

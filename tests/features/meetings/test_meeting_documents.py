@@ -40,7 +40,8 @@ def test_the_attendance_sheet_to_sign_has_pouvoirs_at_the_line_of_their_holder(a
 
 def test_the_attendance_sheet_of_a_held_meeting_is_filled_in_and_certified(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
-    meeting, members = sample.meeting_id, sample.members
+    meeting = sample.meeting_id
+    members = sample.members
     app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=members["Perdue"], holder_id=members["Abeille"]))
     clock.instant = at(18, 2)
     app.live_meeting.check_in(

@@ -24,7 +24,8 @@ from tests.helpers.tables import assert_undoable
 
 def test_a_member_whom_the_frozen_roll_lacks_is_added_and_comes_in(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
-    meeting, clock.instant = sample.meeting_id, at(18, 30)
+    meeting = sample.meeting_id
+    clock.instant = at(18, 30)
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=sample.members["Abeille"]))
     before = app.meetings.roll(meeting)
     late = join(app, "Tardive", date(2027, 6, 17))

@@ -59,7 +59,8 @@ def test_a_resolution_names_the_articles_of_the_statutes_that_it_changes(text: s
 
 def chain(count: int) -> tuple[ChainLink, ...]:
     links: list[ChainLink] = []
-    previous, previous_pdf = "", ""
+    previous = ""
+    previous_pdf = ""
     for number in range(1, count + 1):
         facts = {"minutes": {"body": f"Texte {number}"}, "movement": [{"id": number, "at": "15 h"}]}
         stated = {"number": number, "meeting_id": number, "title": f"Réunion {number}"}
@@ -79,7 +80,8 @@ def chain(count: int) -> tuple[ChainLink, ...]:
             is_marked=True,
         )
         links.append(link)
-        previous, previous_pdf = link.fingerprint, pdf
+        previous = link.fingerprint
+        previous_pdf = pdf
     return tuple(links)
 
 

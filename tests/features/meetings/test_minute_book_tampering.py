@@ -116,7 +116,8 @@ def test_another_text_under_the_true_fingerprint_is_found(app: Application, cloc
     later = later_minutes(app)
     for name, meeting_id in (("true", meeting), ("other", later)):
         app.minute_book.print_minutes(meeting_id, tmp_path / f"{name}.pdf")
-    saved, altered = pypdf.PdfWriter(clone_from=tmp_path / "true.pdf"), tmp_path / "altered.pdf"
+    saved = pypdf.PdfWriter(clone_from=tmp_path / "true.pdf")
+    altered = tmp_path / "altered.pdf"
     saved.write(tmp_path / "saved again.pdf")
     saved.pages[0].merge_page(pypdf.PdfReader(tmp_path / "other.pdf").pages[0])
     saved.write(altered)
@@ -154,7 +155,8 @@ def test_a_paper_without_a_fingerprint_proves_nothing_and_says_so(
 def test_a_file_with_an_old_time_stamp_still_opens_and_verifies(
     app: Application, clock: FixedClock, target: str, tmp_path: Path
 ) -> None:
-    meeting, stamp = held(app, clock), tmp_path / "registre.tsr"
+    meeting = held(app, clock)
+    stamp = tmp_path / "registre.tsr"
     fingerprint = seal_minutes(app, meeting).fingerprint
     # The signature of the authority is not checked, so the sample can be given the digest of this register.
     sample = (Path(__file__).parents[2] / "formats" / "stamp.tsr").read_bytes()
@@ -189,7 +191,8 @@ def test_pages_that_nobody_signed_are_found_though_their_seal_follows_the_last_o
         seal_minutes(app, meeting)
     assert app.minute_book.verify() is None
     with app.store.write("Forged") as unit:
-        last, number = find_last_seal(unit.session), unit.take_number("register")
+        last = find_last_seal(unit.session)
+        number = unit.take_number("register")
         assert last is not None
         digest = store_attachment(unit.session, b"%PDF forged", file_name="a.pdf", media_type="application/pdf")
         changed = {"format": 1, "kind": kind.value, "number": number, "pdf": digest, "previous_pdf": last.pdf_digest}

@@ -88,8 +88,10 @@ def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     """MEETINGS-10"""
-    meeting, writing = held(app, clock), app.minutes
-    first, note = app.voting.resolutions(meeting)[0].id, app.live_meeting.detail(meeting).notes[0].id
+    meeting = held(app, clock)
+    writing = app.minutes
+    first = app.voting.resolutions(meeting)[0].id
+    note = app.live_meeting.detail(meeting).notes[0].id
     amended = WriteResolution(resolution_id=first, text="Oui, demain.", presented_text="Oui.", amended_by="M. Baron")
     opening = CorrectOpening(
         meeting_id=meeting, chaired_by="Alix Renard", secretary="Inès Carlier", closed_at=at(17, 5)
@@ -137,7 +139,8 @@ def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature
 
 
 def test_what_never_happened_is_taken_away_with_what_followed_from_it(app: Application, clock: FixedClock) -> None:
-    meeting, writing = held(app, clock), app.minutes
+    meeting = held(app, clock)
+    writing = app.minutes
     detail = app.live_meeting.detail(meeting)
     back, left = [movement.id for movement in reversed(detail.movements) if movement.name.startswith("Karim")][:2]
     with pytest.raises(UserError, match="déjà notée présente"):
@@ -162,11 +165,13 @@ def test_what_never_happened_is_taken_away_with_what_followed_from_it(app: Appli
 def test_what_cannot_have_happened_is_refused_in_a_sentence_and_nothing_is_kept(
     app: Application, clock: FixedClock
 ) -> None:
-    meeting, writing = held(app, clock), app.minutes
+    meeting = held(app, clock)
+    writing = app.minutes
     annex = AddAnnex(meeting_id=meeting, title="Budget", file_name="b.pdf", content=b"%PDF")
     writing.add_annex(annex)
     opening = CorrectOpening(meeting_id=meeting, chaired_by="Alix Renard", secretary="")
-    before, first = dump_tables(app.store), app.voting.resolutions(meeting)[0].id
+    before = dump_tables(app.store)
+    first = app.voting.resolutions(meeting)[0].id
     refused: dict[str, Callable[[], object]] = {
         "17 voix, pour 16 au maximum": lambda: writing.correct_movement(moved(app, meeting, "Hugo", at(15, 5))),
         "notée absente à cette heure-là": lambda: writing.correct_movement(
@@ -209,7 +214,8 @@ def test_a_text_changed_in_the_sitting_is_told_twice_and_no_correction_turns_its
     app: Application, clock: FixedClock
 ) -> None:
     board = board_in_session(app, clock, majority="1/2", majority_base="present")
-    meeting, writing = board.meeting, app.minutes
+    meeting = board.meeting
+    writing = app.minutes
     for text in ("Un.", "Deux."):
         app.voting.save_resolution(
             SaveResolution(meeting_id=meeting, resolution_id=board.resolution, title="A", text=text)

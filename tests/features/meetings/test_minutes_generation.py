@@ -197,7 +197,8 @@ def test_who_stayed_away_is_not_said_to_present_an_item(app: Application, clock:
 def test_an_assembly_by_video_only_reads_as_one_would_say_it(app: Application, clock: FixedClock) -> None:
     """PAPERS-06: nobody « in the room », no raised hands, no doubled word, the seat « à » its town."""
     sample = prepare(app)
-    meeting, members = sample.meeting_id, sample.members
+    meeting = sample.meeting_id
+    members = sample.members
     app.association.update_association(
         UpdateAssociation(
             version=1,
@@ -253,7 +254,8 @@ def test_holders_of_pouvoirs_and_connections_stand_by_family_name(app: Applicati
     ]
     assert sorted(people, key=build_name_sort_key) == ["Étienne Abel", "Marc Élan", "Anne Zola"]
     sample = prepare(app)
-    meeting, members = sample.meeting_id, sample.members
+    meeting = sample.meeting_id
+    members = sample.members
     for giver, holder in (("Perdue", "Tramontane"), ("Doyenne", "Abeille")):
         app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=members[giver], holder_id=members[holder]))
     clock.instant = at(18, 30)

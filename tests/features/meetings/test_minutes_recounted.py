@@ -71,10 +71,12 @@ def minutes(held: EvotingSample) -> str:
 
 
 def test_a_round_gets_its_true_figures_unless_others_would_be_elected(held: EvotingSample) -> None:
-    voting, writing = held.app.voting, held.app.minutes
+    voting = held.app.voting
+    writing = held.app.minutes
     election, (one, two, three) = held.add_election(*NAMES, kind=ElectionKind.APPROVAL)
     held.open_meeting(*range(1, 8))
-    votes, against = {one: 6, two: 5, three: 2}, {two: 1, three: 5}
+    votes = {one: 6, two: 5, three: 2}
+    against = {two: 1, three: 5}
     typed = RecordRound(round_id=voting.open_round(election), ballot_count=7, votes=votes, against=against)
     voting.record_round(typed)
     with pytest.raises(VoteStateError):
@@ -108,7 +110,8 @@ def test_a_whole_list_is_recounted_and_stays_elected(held: EvotingSample) -> Non
 
 
 def test_an_answer_to_a_roll_call_is_corrected_and_decides_again(held: EvotingSample) -> None:
-    voting, members = held.app.voting, held.members
+    voting = held.app.voting
+    members = held.members
     voting.set_method(held.first, VoteProcedure.ROLL_CALL)
     held.open_meeting(1, 2, 3)
     voting.open_vote(held.first)

@@ -49,7 +49,8 @@ from secretariat.features.members.rules import Gender
 from tests.helpers.meetings import minutes_text
 from tests.helpers.rules.minutes_writing import MAN, QUORUM, WOMAN, meeting, vote
 
-NBSP, NARROW = "\u00a0", "\u202f"
+NBSP = "\u00a0"
+NARROW = "\u202f"
 
 
 @pytest.mark.parametrize(

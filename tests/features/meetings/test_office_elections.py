@@ -29,7 +29,8 @@ class Club:
 
     def __init__(self, app):
         create_club(app)
-        self.app, self.day = app, app.today - timedelta(days=11)
+        self.app = app
+        self.day = app.today - timedelta(days=11)
         names = (("Alice Zola", "Mme"), ("Bruno Caron", "M."), ("Étienne Abeille", "M."), ("Denise Roy", "Mme"))
         self.alice, self.bruno, self.etienne, self.denise = (add_person(app, n, civility=c) for n, c in names)
         self.camille = add_person(app, "Camille Morel")
@@ -126,7 +127,8 @@ def test_officers_elected_again_are_nothing_to_declare_unless_they_are_newcomers
 
 def test_a_plain_member_who_does_not_stay_leaves_until_the_election_is_corrected_or_removed(club):
     club.app.committees.name_officers(NameOfficers(officers=((Office.MEMBER, club.bruno),)))
-    president, leaving_ids = (Office.PRESIDENT, club.alice), frozenset({club.bruno})
+    president = (Office.PRESIDENT, club.alice)
+    leaving_ids = frozenset({club.bruno})
     election_id = club.elect(president, leaving_ids=leaving_ids)
     assert set(club.officers()) == {"Alice"}
     choices = club.app.minutes.election_choices(club.meeting_id, None, election_id)

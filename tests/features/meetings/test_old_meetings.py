@@ -64,7 +64,8 @@ def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, i
     first = app.members.save_college(SaveCollege(name="Entreprises", weight="3/5"))
     second = app.members.save_college(SaveCollege(name="Territoires", weight="2/5"))
     sample = prepare(app)
-    members, meeting = sample.members, sample.meeting_id
+    members = sample.members
+    meeting = sample.meeting_id
     app.members.bulk_change(
         BulkChange(party_ids=tuple(members[name] for name in ("Abeille", "Brume", "Tramontane")), college_id=first)
     )

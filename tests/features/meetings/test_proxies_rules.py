@@ -22,7 +22,10 @@ from tests.helpers.statutes import usual_statutes
 
 NOON = datetime(2027, 6, 17, 12, tzinfo=UTC)
 OPENING = datetime(2027, 6, 17, 16, tzinfo=UTC)
-PRESIDENT, A, B, C = 1, 2, 3, 4
+PRESIDENT = 1
+A = 2
+B = 3
+C = 4
 GIVERS = range(10, 40)
 HOLDERS = [None, PRESIDENT, A, B, C, 20, 21]
 VOTERS = frozenset({PRESIDENT, A, B, C, *GIVERS})
@@ -110,7 +113,8 @@ def test_one_given_on_leaving_counts_although_its_giver_had_come() -> None:
 
 
 def test_of_two_the_latest_dated_wins_and_two_of_the_same_day_are_void() -> None:
-    older, newer = pouvoir(1, A, giver=10), pouvoir(2, B, giver=10, dated_on=date(2027, 6, 12))
+    older = pouvoir(1, A, giver=10)
+    newer = pouvoir(2, B, giver=10, dated_on=date(2027, 6, 12))
     assert proxy_statuses([newer, older], make_context()) == {1: ProxyStatus.REPLACED, 2: ProxyStatus.COUNTS}
     twins = [pouvoir(1, A, giver=10), pouvoir(2, B, giver=10)]
     assert set(proxy_statuses(twins, make_context()).values()) == {ProxyStatus.CONTRADICTED}
@@ -153,7 +157,8 @@ def test_one_that_came_after_the_deadline_is_late() -> None:
 def test_the_statutes_say_what_a_departing_holder_leaves(
     leaves: HolderDeparturePolicy, away: ProxyStatus, back: ProxyStatus
 ) -> None:
-    gone, returned = OPENING + timedelta(minutes=10), OPENING + timedelta(minutes=20)
+    gone = OPENING + timedelta(minutes=10)
+    returned = OPENING + timedelta(minutes=20)
     stays = {A: [PresenceInterval(arrived_at=OPENING, left_at=gone), PresenceInterval(arrived_at=returned)]}
     against = make_context(usual_statutes(holder_leaves=leaves), stays=stays)
     assert proxy_statuses([pouvoir(1, A)], against, gone)[1] is away

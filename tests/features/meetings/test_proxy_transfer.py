@@ -121,7 +121,8 @@ def test_handing_on_is_undone_and_made_again(handed: Handed) -> None:
     handed.give("Jules", at(15, 12))
     handed.leaves("Jules", at(15, 20))
     handed.give("Noé", at(15, 22))
-    app, ines = handed.app, handed.people["Inès"]
+    app = handed.app
+    ines = handed.people["Inès"]
     app.undo()
     assert app.proxies.detail(handed.meeting).open_count == 1
     assert app.live_meeting.snapshot(handed.meeting, at(15, 15)).represented == {ines: handed.people["Jules"]}

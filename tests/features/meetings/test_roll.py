@@ -86,7 +86,8 @@ def test_who_resigned_since_was_a_member_on_an_earlier_reference_day(app: Applic
 
 def test_presences_are_recorded_changed_and_taken_away(app: Application) -> None:
     sample = prepare(app)
-    meeting, abeille = sample.meeting_id, sample.members["Abeille"]
+    meeting = sample.meeting_id
+    abeille = sample.members["Abeille"]
 
     def record(presence: AttendanceStatus, holder_id: int | None = None) -> int:
         return app.meetings.record_presence(

@@ -32,7 +32,8 @@ def test_a_bureau_gets_the_short_text_and_an_assembly_the_customised_one(app: Ap
     assembly = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, **when))
     assert app.meetings.convocation_letters(assembly).body.startswith("Oyez")
 
-    letters, file = app.meetings.convocation_letters(bureau), BytesIO()
+    letters = app.meetings.convocation_letters(bureau)
+    file = BytesIO()
     letters.write_pages(file, letters.addressees, ())
     text = text_of(file)
     assert all(words in text for words in ("Bonjour Anne,", "Nous vous attendons", "Salle des fêtes", "À bientôt"))

@@ -84,7 +84,8 @@ def test_a_todo_gets_a_person_and_a_date_only_when_they_are_certain(line: str, e
 @pytest.mark.both_databases
 def test_editing_and_deleting_lines_updates_their_decision_and_task(club: Application) -> None:
     page = write(club)
-    (decision,), (task,) = club.decisions.decisions(), club.notes.tasks()
+    (decision,) = club.decisions.decisions()
+    (task,) = club.notes.tasks()
     assert (decision.text, task.text, task.assignee) == ("Louer le piano.", "Catherine demande le devis", NAMES[1])
     page = edit(
         club,

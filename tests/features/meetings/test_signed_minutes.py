@@ -81,7 +81,8 @@ def every_write(app: Application, clock: FixedClock) -> tuple[int, Writes]:
     )
     document = app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Comptes"))
     proxy = app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=people["Hugo"], holder_id=people["Léa"])).id
-    running, waiting = add_resolution(app, meeting, "Budget"), add_resolution(app, meeting, "Projet")
+    running = add_resolution(app, meeting, "Budget")
+    waiting = add_resolution(app, meeting, "Projet")
     body = app.committees.committees()[0].id
     election = app.voting.save_election(SaveElection(meeting_id=meeting, body_id=body, seats=1, title="Bureau"))
     candidate = app.voting.save_candidate(SaveCandidate(election_id=election, person_id=people["Maud"]))
@@ -184,7 +185,8 @@ def test_the_sealed_minutes_name_those_who_were_there_when_they_were_signed(
     app: Application, clock: FixedClock
 ) -> None:
     sample = meetings_sample.prepare(app)
-    meeting, members = sample.meeting_id, sample.members
+    meeting = sample.meeting_id
+    members = sample.members
     clock.instant = at(18, 0)
     for name in ("Abeille", "Doyenne"):
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=members[name]))

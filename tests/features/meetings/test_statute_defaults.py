@@ -106,7 +106,8 @@ def test_an_association_that_records_nothing_meets_by_the_law_and_no_paper_gives
     app: Application, clock: FixedClock, no_rules: MeetingSample
 ) -> None:
     """MEETINGS-06"""
-    meeting, members = no_rules.meeting_id, no_rules.members
+    meeting = no_rules.meeting_id
+    members = no_rules.members
     resolution = item(app, meeting, "Budget")
     text = app.meetings.convocation_letters(meeting, is_erratum=False, with_candidates=False)
     documents = {"convocation and proxy form": letter(app, meeting)}
@@ -313,7 +314,8 @@ def test_a_second_assembly_has_a_reduced_quorum_and_the_proxies_of_the_first(
         "quorum | 1 | les trois quarts au moins\nsecond | 2 | au moins 8 jours plus tard ; avec le tiers des membres",
     )
     record_answers(app, "holder.carried | 3 | reste valable")
-    first, members = no_rules.meeting_id, no_rules.members
+    first = no_rules.meeting_id
+    members = no_rules.members
     app.proxies.record(RecordProxy(meeting_id=first, giver_id=members["Perdue"], holder_id=members["Abeille"]))
     with app.store.write("No quorum") as unit:
         unit.get(Meeting, first).state = MeetingState.QUORUM_FAILED

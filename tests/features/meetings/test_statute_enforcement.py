@@ -85,7 +85,8 @@ def test_a_resolution_is_voted_electronically_only_where_the_statutes_provide_fo
 
 def test_another_chair_moves_no_blank_pouvoir(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
-    meeting, members = sample.meeting_id, sample.members
+    meeting = sample.meeting_id
+    members = sample.members
     set_rule(app, "blank_proxies", "to_president", MeetingKind.ORDINARY)
     app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=members["Perdue"]), even_if_void=True)
     clock.instant = at(18, 30)

@@ -359,7 +359,8 @@ def test_more_votes_in_the_box_than_voters_marked_need_an_explanation(app: Appli
 def test_who_steps_aside_is_out_of_the_voters_and_of_the_base(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock, majority_base="present_and_represented")
     clock.instant += timedelta(minutes=1)
-    hugo, léa = board.people["Hugo"], board.people["Léa"]
+    hugo = board.people["Hugo"]
+    léa = board.people["Léa"]
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Karim"], holder_id=léa))
     assert_undoable(app, lambda: app.voting.recuse(board.resolution, hugo, "Dirigeant du fournisseur"))
     with pytest.raises(AlreadyRecusedError):
@@ -377,7 +378,8 @@ def test_who_steps_aside_is_out_of_the_voters_and_of_the_base(app: Application, 
 def test_only_a_voter_who_has_not_voted_steps_aside(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     open_vote_by(board)
-    hugo, inès = board.people["Hugo"], board.people["Inès"]
+    hugo = board.people["Hugo"]
+    inès = board.people["Inès"]
     app.voting.recuse(board.resolution, hugo)
     with pytest.raises(NotAVoterError):
         app.voting.record_named_votes(

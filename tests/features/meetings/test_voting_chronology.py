@@ -93,7 +93,8 @@ def test_what_was_undone_is_not_made_again_behind_a_vote(app: Application, clock
     clock.instant = at(15, 20)
     app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people["Hugo"]))
     app.undo()
-    mine, app.store.workstation = app.store.workstation, "seat-2"
+    mine = app.store.workstation
+    app.store.workstation = "seat-2"
     decide(board, clock, at(15, 30))
     app.store.workstation = mine
     with pytest.raises(LaterVoteConflictError):
@@ -105,7 +106,9 @@ def test_what_an_older_version_wrote_into_columns_that_are_gone_is_still_taken_b
     app: Application, clock: FixedClock
 ) -> None:
     board = board_in_session(app, clock)
-    before, people, last = dump_tables(app.store), board.people, app.history(limit=1)[0].id
+    before = dump_tables(app.store)
+    people = board.people
+    last = app.history(limit=1)[0].id
     clock.instant = at(15, 10)
     app.live_meeting.check_out(
         MeetingCheckOut(meeting_id=board.meeting, party_id=people["Noé"], holder_id=people["Léa"])
@@ -163,7 +166,8 @@ def test_a_sitting_is_not_closed_over_an_open_vote_nor_before_what_happened(
 
 def test_who_pays_at_the_door_is_given_a_vote_with_the_reason(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
-    meeting, brume = sample.meeting_id, sample.members["Brume"]
+    meeting = sample.meeting_id
+    brume = sample.members["Brume"]
     clock.instant = at(18, 30)
     for name in ("Abeille", "Brume"):
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=sample.members[name]))

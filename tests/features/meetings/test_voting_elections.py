@@ -372,7 +372,8 @@ def test_who_is_elected_again_some_weeks_early_ends_the_former_mandate(app: Appl
     board = board_in_session(app, clock)
     election = add_election(board)
     (hugo,) = stand(board, election, "Hugo")
-    body, day = app.voting.election(election).body_id, app.today
+    body = app.voting.election(election).body_id
+    day = app.today
     app.committees.save_mandate(
         SaveMandate(
             body_id=body,

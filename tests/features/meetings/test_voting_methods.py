@@ -25,7 +25,8 @@ pytestmark = pytest.mark.slow  # whole meetings
 
 
 def first_page(board: VotingSample, election: int = 0) -> str:
-    file, writing = io.BytesIO(), board.app.minutes
+    file = io.BytesIO()
+    writing = board.app.minutes
     writing.print_ballots(election, file) if election else writing.print_resolution_ballots(board.meeting, file)
     return " ".join(texts(file.getvalue())[0].split())
 
@@ -109,10 +110,8 @@ def test_a_list_that_is_rejected_or_parted_is_voted_one_by_one(app: Application,
 def test_rival_lists_are_told_by_their_names(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     election = add_election(board, kind=ElectionKind.LIST)
-    (hugo,), (léa, _noé) = (
-        stand(board, election, "Hugo", list_name="Élan"),
-        stand(board, election, "Léa", "Noé", list_name="Cap"),
-    )
+    (hugo,) = stand(board, election, "Hugo", list_name="Élan")
+    léa, _noé = stand(board, election, "Léa", "Noé", list_name="Cap")
     round_ = app.voting.open_round(election)
     app.voting.record_round(RecordRound(round_id=round_, ballot_count=17, votes={hugo: 5, léa: 12}))
     app.voting.close_round(round_)

@@ -16,7 +16,8 @@ from secretariat.features.meetings.voting.rules.enums import ElectionKind
 
 
 def test_the_first_by_yes_among_those_approved_take_the_seats() -> None:
-    yes, no = dict(enumerate((49, 46, 41, 33, 31, 22, 27))), dict(enumerate((4, 6, 11, 17, 20, 29, 27)))
+    yes = dict(enumerate((49, 46, 41, 33, 31, 22, 27)))
+    no = dict(enumerate((4, 6, 11, 17, 20, 29, 27)))
     count = RoundCount(ballot_count=56, blank_count=1, null_count=0, votes=yes, against=no)
     check_round_count(count, ElectionKind.APPROVAL, 4, 56)
     for seats, elected in ((4, (0, 1, 2, 3)), (7, (0, 1, 2, 3, 4))):

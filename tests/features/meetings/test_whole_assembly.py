@@ -44,7 +44,9 @@ from tests.helpers.services.whole_assembly import extract_pdf_text
 pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # whole meetings
 
 HELD_ON = date(2027, 6, 17)
-ROOM, REMOTE, PROXIES = 110, 10, 12
+ROOM = 110
+REMOTE = 10
+PROXIES = 12
 # For, against, abstentions and blank votes that are not « for », by resolution.
 COUNTS = ((0, 0), (0, 2), (0, 0), (3, 4), (1, 1), (0, 1), (40, 8), (90, 2), (5, 0), (0, 0))
 

@@ -130,12 +130,14 @@ def test_an_export_imported_elsewhere_exports_the_same(
     app: Application, other: Application, tmp_path: Path, suffix: str
 ) -> None:
     _fill(app)
-    first, second = tmp_path / f"un{suffix}", tmp_path / f"deux{suffix}"
+    first = tmp_path / f"un{suffix}"
+    second = tmp_path / f"deux{suffix}"
     assert app.overview.export_members(first).count == 4
     report = other.imports.import_file(first)
     assert (counts(report), report.warnings, report.notes) == ({"new": 4}, 0, ())
     other.overview.export_members(second)
-    mine, theirs = read_table(first), read_table(second)
+    mine = read_table(first)
+    theirs = read_table(second)
     assert mine.headers == theirs.headers
     assert [row.cells for row in mine.rows] == [row.cells for row in theirs.rows]
     assert counts(app.imports.import_file(first)) == {"unchanged": 4}
@@ -306,7 +308,8 @@ def test_who_asked_for_no_letter_gets_none_from_the_next_file(
 @pytest.mark.parametrize("suffix", [".csv", ".xlsx", ".vcf"])
 def test_former_names_go_to_the_next_file(app: Application, other: Application, tmp_path: Path, suffix: str) -> None:
     _fill(app)
-    record, names = app.members.member(app.overview.rows()[0].id), ("Roy, Petit & Fils", "Atelier ; Cie")
+    record = app.members.member(app.overview.rows()[0].id)
+    names = ("Roy, Petit & Fils", "Atelier ; Cie")
     app.members.edit_member(EditMember(party_id=record.id, version=record.version, former_names=names))
     app.overview.export_members(tmp_path / f"un{suffix}")
     for _twice in range(2):

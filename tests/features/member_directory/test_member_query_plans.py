@@ -41,7 +41,8 @@ def test_a_record_and_a_payment_go_through_no_whole_table(demonstration: Path, t
     )
     app.dues.refresh_season_list(detail, {due.id})
     app.close_without_backup()
-    growing, walked = _growing(), {}
+    growing = _growing()
+    walked = {}
     with raw_connection(file) as connection:
         for statement in (sql for sql in asked if sql.startswith("SELECT")):
             plan = "\n".join(row[-1] for row in connection.execute(f"EXPLAIN QUERY PLAN {statement}", asked[statement]))

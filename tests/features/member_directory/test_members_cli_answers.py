@@ -8,7 +8,9 @@ from tests.helpers.cli.runner import Run
 
 
 def test_an_unknown_value_is_answered_and_former_members_are_exported_on_request(run: Run, tmp_path: Path) -> None:
-    file, source, target = tmp_path / "a.secretariat", tmp_path / "liste.csv", tmp_path / "export.csv"
+    file = tmp_path / "a.secretariat"
+    source = tmp_path / "liste.csv"
+    target = tmp_path / "export.csv"
     run("new", file, "--name", "Club")
     source.write_text("Nom;Prénom;Décédé\nAubert;Alice;non\nCaron;Chloé;non\nFaure;Fanny;hélas", encoding="utf-8")
     assert '--value "3:hélas=' in run("--db", file, "members", "import", source).err

@@ -87,7 +87,8 @@ def test_texts_numbers_and_days_are_compared_as_people_type_them(app: Applicatio
 
 def test_every_field_answers_every_question_that_is_offered_for_it(app: Application) -> None:
     prepare(app)
-    rows, filter_fields = app.overview.rows(), build_filter_fields(app.members.extra_fields())
+    rows = app.overview.rows()
+    filter_fields = build_filter_fields(app.members.extra_fields())
     assert {"name", "siret", "joined_on", "ape", "website", "extra.sponsor"} <= filter_fields.keys()
     for subject in filter_fields.values():
         for test in subject.field_type.value:

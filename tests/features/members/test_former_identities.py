@@ -58,7 +58,8 @@ def test_an_address_that_another_member_now_has_is_not_a_former_one(app: Applica
 
 
 def test_a_merged_record_gives_its_identities_until_it_is_separated(app: Application) -> None:
-    kept, absorbed = add_person(app, "Quillon", "anne@a.example", "7"), add_person(app, "Bertin", "b@b.example", "8")
+    kept = add_person(app, "Quillon", "anne@a.example", "7")
+    absorbed = add_person(app, "Bertin", "b@b.example", "8")
     merge_id = merge(app, kept, absorbed)
     former = load(app)
     assert former.numbers == {kept: ("8",)}
@@ -69,7 +70,8 @@ def test_a_merged_record_gives_its_identities_until_it_is_separated(app: Applica
 
 
 def test_anonymising_erases_former_names_and_addresses(app: Application) -> None:
-    kept, absorbed = add_person(app, "Quillon", "anne@a.example", "7"), add_person(app, "Bertin", "b@b.example", "8")
+    kept = add_person(app, "Quillon", "anne@a.example", "7")
+    absorbed = add_person(app, "Bertin", "b@b.example", "8")
     edit(app, absorbed, last_name="Morel", email="anne@c.example")
     merge(app, kept, absorbed)
     app.members.change_state(ChangeState(party_id=kept, state=State.RESIGNED, since=app.today, cancels_dues=True))

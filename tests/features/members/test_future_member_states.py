@@ -22,7 +22,8 @@ from secretariat.features.members.rules.errors import WrongStateError
 
 pytestmark = pytest.mark.both_databases
 
-TODAY, LAST_DAY = date(2027, 6, 1), date(2027, 12, 31)
+TODAY = date(2027, 6, 1)
+LAST_DAY = date(2027, 12, 31)
 
 
 @pytest.fixture
@@ -151,7 +152,8 @@ def visit(app: Application, clock: FixedClock, year: int, month: int, day: int) 
 def test_clock_set_right_again_gives_the_membership_back(app: Application, member: int, clock: FixedClock) -> None:
     """REL-10"""
     leave(app, member)
-    before, history = app.members.member(member).membership, app.history()
+    before = app.members.member(member).membership
+    history = app.history()
     visit(app, clock, 2028, 6, 1)
     assert state_of(app, member) is State.RESIGNED
     visit(app, clock, 2027, 6, 2)

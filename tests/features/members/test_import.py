@@ -48,7 +48,8 @@ def test_an_import_is_one_step_that_undo_takes_back(app: Application, source: Pa
 
 def test_the_same_file_twice_creates_and_changes_nothing(app: Application, source: Path) -> None:
     create_association(app).imports.import_file(source)
-    before, entries = dump_tables(app.store), len(app.history())
+    before = dump_tables(app.store)
+    entries = len(app.history())
     report = app.imports.import_file(source)
     assert counts(report) == {"unchanged": 3}
     assert report.was_imported

@@ -88,7 +88,8 @@ def test_choir_list_gives_members_payments_and_households_without_a_call(app: Ap
     assert guardians(app) == {"Hugo CHEVALIER": "Sophie CHEVALIER"}
     assert any("10,00" in problem and "avance" in problem for problem in report.problems())
     assert [field.name for field in app.members.custom_fields()] == ["Pupitre"]
-    annie, michel = detail(app, "Annie DUVAL"), detail(app, "Michel DUVAL")
+    annie = detail(app, "Annie DUVAL")
+    michel = detail(app, "Michel DUVAL")
     assert (michel.extra, annie.extra) == ({"Pupitre": "Basse"}, {"Pupitre": "Alto"})
     assert (michel.born_on, annie.born_on) == (None, None)
     assert "01/02/1950" in michel.notes

@@ -302,7 +302,8 @@ def test_a_second_address_never_mixes_with_the_first(app: Application, tmp_path:
         ("Alpha", "1 rue Haute", "Cognac", "16100", "2 rue Basse", "Jarnac", "16200"),
         ("Beta", "", "", "", "2 rue Basse", "Jarnac", "16200"),
     )
-    alpha, beta = _only(app, "Alpha"), _only(app, "Beta")
+    alpha = _only(app, "Alpha")
+    beta = _only(app, "Beta")
     assert (alpha.street, alpha.postcode, alpha.city) == ("1 rue Haute", "16100", "Cognac")
     assert "2 rue Basse" in alpha.notes
     assert (beta.street, beta.postcode, beta.city) == ("2 rue Basse", "16200", "Jarnac")
@@ -386,7 +387,8 @@ def test_a_second_telephone_leaves_the_mobile_its_place(app: Application, tmp_pa
         ("Aubert", "Claire", "0545123456", "0545123457", "0612345678"),
         ("Caron", "Bruno", "0545123458", "0612345679", ""),
     )
-    claire, bruno = _only(app, "Claire Aubert"), _only(app, "Bruno Caron")
+    claire = _only(app, "Claire Aubert")
+    bruno = _only(app, "Bruno Caron")
     assert (claire.phone, claire.mobile, bruno.mobile) == ("+33545123456", "+33612345678", "+33612345679")
     assert "0545123457" in claire.notes
 

@@ -69,7 +69,8 @@ def test_a_year_where_a_day_is_wanted_is_not_a_day_of_this_year(
         write(tmp_path / f"liste{'.csv' if write is csv_file else '.xlsx'}", rows)
     )
     assert counts(report) == {"new": 2}
-    first, second = _only(app, "Les Genêts"), _only(app, "Les Ajoncs")
+    first = _only(app, "Les Genêts")
+    second = _only(app, "Les Ajoncs")
     assert first.membership is not None
     assert first.membership.joined_on == date(2011, 1, 1)
     assert first.founded_on is None
@@ -511,7 +512,8 @@ def test_nobody_is_born_in_the_future_and_nobody_joins_in_ten_years(app: Applica
         ("Deux", "B", "05/06/2041", "01/09/2037"),
     )
     create_association(app).imports.import_file(csv_file(tmp_path / "nés.csv", rows))
-    one, two = _only(app, "A Un"), _only(app, "B Deux")
+    one = _only(app, "A Un")
+    two = _only(app, "B Deux")
     assert one.born_on == date(1941, 6, 5)
     assert one.membership is not None
     assert one.membership.joined_on == date(1998, 9, 1)

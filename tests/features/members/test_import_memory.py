@@ -15,7 +15,9 @@ from tests.helpers.services.import_files import counts, create_association
 
 pytestmark = pytest.mark.slow
 
-LINES, LETTERS = 1_200, 20_000  # far more lines than the columns are told by
+# far more lines than the columns are told by
+LINES = 1_200
+LETTERS = 20_000
 
 
 def test_a_long_list_is_imported_and_compared_without_being_held(

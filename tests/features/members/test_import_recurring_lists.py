@@ -33,7 +33,8 @@ class Office:
     """An association into which lists are imported, one file each."""
 
     def __init__(self, app: Application, folder: Path) -> None:
-        self.app, self._folder = create_association(app), folder
+        self.app = create_association(app)
+        self._folder = folder
 
     def take(self, *lines: str, choices: dict[int, MemberImportAction] | None = None, end: str = "\n") -> ImportReport:
         path = self._folder / "liste.csv"
@@ -67,7 +68,8 @@ def office(app: Application, tmp_path: Path, request: pytest.FixtureRequest, mon
 
 
 PEOPLE = "Nom;Prénom;E-mail;Téléphone;Ville;Taille"
-JEAN, NEW = "Dupond;Jean;j@example.org;0545123401;Lyon;M", "Neuf;Zoé;;;Pau;S"
+JEAN = "Dupond;Jean;j@example.org;0545123401;Lyon;M"
+NEW = "Neuf;Zoé;;;Pau;S"
 
 
 @pytest.mark.parametrize(
@@ -163,7 +165,8 @@ def test_cells_that_say_two_things_give_each_its_place(office: Office) -> None:
         "Mme PETIT;Sophie;1 rue A 79000 Niort;a@example.org ou b@example.org;janv-15",
         "FABRE (décédé);Luc;3 rue Haute 01100 Oyonnax / été : 8 quai Sud 83000 Toulon;;",
     )
-    sophie, luc = office["Sophie PETIT"], office["Luc FABRE"]
+    sophie = office["Sophie PETIT"]
+    luc = office["Luc FABRE"]
     assert (sophie.civility, sophie.email, sophie.extra["second_email"]) == ("Mme", "a@example.org", "b@example.org")
     assert date(2015, 1, 1) in [row.joined_on for row in office.app.overview.rows()]
     assert (luc.street, luc.city, office.state("Luc FABRE")) == ("3 rue Haute", "Oyonnax", State.DECEASED)
@@ -333,7 +336,8 @@ def test_firms_named_from_memory_are_asked_about_unless_they_are_elsewhere(offic
 
 
 def test_a_firm_in_capitals_of_which_nothing_is_known_is_no_title(office: Office) -> None:
-    headers, lines = "Société;Contact;Ville", ("Acier;Luc Roy;Lyon", "Bois;Eva Gil;Lille", "Carton;Max Rey;Vienne")
+    headers = "Société;Contact;Ville"
+    lines = ("Acier;Luc Roy;Lyon", "Bois;Eva Gil;Lille", "Carton;Max Rey;Vienne")
     assert office.take(headers, lines[0], "SNF;;", "Dumas Frères;;", *lines[1:]).to_create == 5
     assert office.take(headers, lines[0], "SNF;;", *lines[1:]).unchanged == 4
     (line,) = office.take("Nom;Prénom", "Roy;Luc").lines

@@ -68,7 +68,8 @@ def test_a_file_that_tells_where_nobody_is_found_is_doubted(app: Application, tm
 
 def test_a_name_like_that_of_a_member_whom_the_list_holds_too_is_doubtful(app: Application, tmp_path: Path) -> None:
     """IMPORT-13"""
-    headers, existing_row = ("Nom", "CP", "Ville"), ("Menuiserie Béranger", "16000", "Angoulême")
+    headers = ("Nom", "CP", "Ville")
+    existing_row = ("Menuiserie Béranger", "16000", "Angoulême")
     _imported(app, tmp_path, headers, existing_row)
     rows = (headers, existing_row, ("Menuiserie Beranjer", "16000", "Angoulême"))
     report = app.imports.import_file(csv_file(tmp_path / "b.csv", rows), dry_run=True)

@@ -37,7 +37,9 @@ def _opened(demonstration: Path, folder: Path) -> Application:
 
 
 def test_every_removal_of_the_demonstration_is_done_or_refused(demonstration: Path, tmp_path: Path) -> None:
-    app, walked, vague = _opened(demonstration, tmp_path), 0, set[str]()
+    app = _opened(demonstration, tmp_path)
+    walked = 0
+    vague = set[str]()
     for service in (
         *(getattr(app, name) for name in _SERVICES),
         *map(app.service, (NewsletterService, VolunteeringService)),

@@ -56,7 +56,8 @@ def test_a_separation_is_one_line_of_the_journal_and_no_change_of_fields(app: Ap
 def test_of_two_records_that_one_absorbed_the_later_is_separated_first(app: Application) -> None:
     """Else it kept the name of the first for good: that is what the second merge had written over."""
     both = prepare_duplicates(app)
-    before, others = dump_tables(app.store), (both.new, both.members["Brume"])
+    before = dump_tables(app.store)
+    others = (both.new, both.members["Brume"])
     first, second = (merge(app, both.old, party_id, sources={"name": party_id}) for party_id in others)
     assert "Atelier Brume" in app.merge.preview_unmerge(first).obstacle
     with pytest.raises(CannotUnmergeError, match="Atelier Brume"):
@@ -101,10 +102,8 @@ def test_one_message_leaves_for_two_records_that_became_one(app: Application, *,
         for addressee in text.addressees
         if addressee.party_id in ids
     ]
-    text, chosen = (
-        replace(text, addressees=tuple(readers)),
-        {addressee.party_id: (Channel.EMAIL,) for addressee in readers},
-    )
+    text = replace(text, addressees=tuple(readers))
+    chosen = {addressee.party_id: (Channel.EMAIL,) for addressee in readers}
     mailing_id = queue_mailing(app, text, chosen, enclosures=[text.letter_key], sender=SENDER, held_s=0)
     with app.store.read() as unit:
         assert len({message.number for message in unit.session.query(Message)}) == 2 - is_one_email
@@ -126,7 +125,8 @@ def test_what_waits_for_the_absorbed_record_alone_still_leaves(app: Application)
 
 
 def test_who_gives_the_former_name_of_a_firm_comes_for_that_firm(app: Application) -> None:
-    both, event_id = prepare_duplicates(app), an_evening(app)
+    both = prepare_duplicates(app)
+    event_id = an_evening(app)
     merge(app, both.old, both.members["Brume"], sources={"name": both.old})
     app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy", organisation_name="atelier brume"))
     app.tickets.import_participants(ImportParticipants(event_id=event_id, text="Zoé Lenoir, Atelier Brume"))

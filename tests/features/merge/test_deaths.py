@@ -61,7 +61,8 @@ def test_what_was_listed_is_settled_in_one_step_and_the_firm_stays_a_member(app:
 
 
 def test_his_place_goes_to_who_waits_who_is_to_be_told(app: Application) -> None:
-    he, day = marc(app), date(2027, 9, 9)
+    he = marc(app)
+    day = date(2027, 9, 9)
     hours = {"starts_on": day, "starts": time(9), "ends_on": day, "ends": time(12)}
     event = app.events.create_event(CreateEvent(title="Atelier", capacity=1, **hours))
     for who in ({"person_id": he.person}, {"name": "Anne Petit"}):
@@ -110,9 +111,11 @@ def test_a_death_is_recorded_once(app: Application) -> None:
 
 @pytest.mark.parametrize("is_contact", [True, False])
 def test_no_task_sends_anybody_to_the_dead_unawares(app: Application, is_contact: bool) -> None:
-    he, category = marc(app), app.members.categories()[0].id
+    he = marc(app)
+    category = app.members.categories()[0].id
     person = app.members.add_member(AddMember(kind=PartyKind.PERSON, last_name="Vieux", category_id=category))
-    firm, other = he.members["Brume"], he.members["Bocage"]
+    firm = he.members["Brume"]
+    other = he.members["Bocage"]
     for party_id, text in ((person, "Rendre 45 €"), (firm, "Rappeler M. Vieux"), (firm, "Devis"), (other, "Vieux")):
         app.notes.save_task(SaveTask(party_id=party_id, text=text))
     app.merge.become_contact(BecomeContact(person_id=person, organisation_id=firm, since=date(2025, 1, 1)))

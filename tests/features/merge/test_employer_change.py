@@ -41,7 +41,8 @@ def test_only_what_he_has_from_that_day_on_is_listed_and_a_place_that_was_paid_s
 
 def test_a_change_ahead_takes_effect_on_its_day_and_the_past_stays_with_the_first_firm(app: Application) -> None:
     he = marc(app)
-    old, new = he.members["Abeille"], he.members["Brume"]
+    old = he.members["Abeille"]
+    new = he.members["Brume"]
     assert_undoable(app, lambda: move(app, he))
     for day, head, mail in ((date(2027, 6, 9), "Marc Fontanel", OLD_MAIL), (JUNE_10, "Lucas Perrin", NEW_MAIL)):
         assert next(row.representative for row in app.overview.rows(day) if row.id == old) == head

@@ -42,10 +42,12 @@ def test_a_row_of_every_table_that_follows_goes_to_the_kept_record_and_back(app:
         column for column, policy in get_merge_policies().items() if policy in (OnMerge.FOLLOWS, OnMerge.UNTIL_HELD)
     ]
     with app.store.write("One of each") as unit:
-        kept, absorbed = make(unit, Party), make(unit, Party)
+        kept = make(unit, Party)
+        absorbed = make(unit, Party)
         for column in following:
             make(unit, get_model_class(column.table.name), **{column.name: absorbed})
-    before, merge_id = dump_tables(app.store), merge(app, kept, absorbed)
+    before = dump_tables(app.store)
+    merge_id = merge(app, kept, absorbed)
     with app.store.read() as unit:
         left = [
             column for column in following if unit.session.scalar(select(column).where(column == absorbed)) is not None
@@ -59,11 +61,13 @@ def test_a_row_of_every_table_that_follows_goes_to_the_kept_record_and_back(app:
 def test_any_members_of_a_generated_file_are_merged_and_separated(demonstration: Path, tmp_path: Path) -> None:
     """Two to four of any state, with any choices, separated in any order that is allowed; under a lock, beside sealed
     minutes and a frozen roll."""
-    app, random = Application(Store.open(shutil.copy(demonstration, tmp_path / "demo.secretariat"))), Random(38)
+    app = Application(Store.open(shutil.copy(demonstration, tmp_path / "demo.secretariat")))
+    random = Random(38)
     app.meetings.freeze_roll(app.meetings.find(app.meetings.next_assembly_reference()))
     app.closing.lock(until := app.today - timedelta(days=90))
     span = AccountingPeriod(date(2020, 1, 1), until)
-    before, figures = dump_tables(app.store), app.closing.accounts(span).figures
+    before = dump_tables(app.store)
+    figures = app.closing.accounts(span).figures
     assert app.minute_book.entries()
     with app.store.read() as unit:
         persons = list(unit.session.scalars(select(Party.id).where(Party.kind == "person").order_by(Party.id)))
@@ -72,7 +76,8 @@ def test_any_members_of_a_generated_file_are_merged_and_separated(demonstration:
         by_status[row.status].add(row.id)
     for at in range(rounds(3, 300)):
         firms = sorted({id_ for ids in by_status.values() for id_ in random.sample(sorted(ids), min(2, len(ids)))})
-        left, merge_ids = random.sample(firms if at % 3 else persons, 2 + at % 4 % 3), []
+        left = random.sample(firms if at % 3 else persons, 2 + at % 4 % 3)
+        merge_ids = []
         while len(left) > 1:
             one, other = random.sample(left, 2)
             seen = app.merge.compare(one, other, kept_id=one)

@@ -31,7 +31,8 @@ pytestmark = pytest.mark.both_databases
 @pytest.mark.parametrize("is_locked", [False, True])
 def test_a_claim_and_a_gift_follow_the_merge_and_return(app: Application, is_locked: bool) -> None:
     both = prepare_duplicates(app)
-    claim, gift = add_claim(app, both.new, date(2027, 3, 2)), add_gift(app, 50, date(2027, 3, 3), party_id=both.new)
+    claim = add_claim(app, both.new, date(2027, 3, 2))
+    gift = add_gift(app, 50, date(2027, 3, 3), party_id=both.new)
     if is_locked:
         with app.store.write("Locked") as unit:
             unit.add(PeriodLock(until=date(2027, 3, 31), locked_on=app.today, locked_by=""))
@@ -89,7 +90,8 @@ def test_a_merge_journaled_with_allocations_is_separated_without_moving_money(ap
 
 def test_of_two_registrations_the_paid_one_stays(app: Application) -> None:
     event_id = prepare_workshop(app)
-    kept, absorbed = add_person_member(app, "Anne", "Roy"), add_person_member(app, "Anna", "Roy")
+    kept = add_person_member(app, "Anne", "Roy")
+    absorbed = add_person_member(app, "Anna", "Roy")
     for person_id in (kept, absorbed):
         app.events.register(RegisterParticipant(event_id=event_id, person_id=person_id))
     paid = event_tickets.pay(app, registrations_by_name(app, event_id)["Anna Roy"], 10)
@@ -104,7 +106,8 @@ def test_of_two_registrations_the_paid_one_stays(app: Application) -> None:
 
 def test_a_member_who_gave_or_is_owed_money_is_not_deleted(app: Application) -> None:
     prepare_duplicates(app)
-    giver, volunteer = add_person_member(app, "Anne", "Roy"), add_person_member(app, "Luc", "Bel")
+    giver = add_person_member(app, "Anne", "Roy")
+    volunteer = add_person_member(app, "Luc", "Bel")
     add_gift(app, 20, party_id=giver)
     add_claim(app, volunteer)
     for party_id in (giver, volunteer):

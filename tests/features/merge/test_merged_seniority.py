@@ -13,7 +13,8 @@ from secretariat.features.members.rules import State
 from tests.helpers.services.duplicates_sample import merge
 from tests.helpers.services.mail_sample import add_association
 
-EARLY, LATE = date(2015, 1, 1), date(2026, 12, 1)
+EARLY = date(2015, 1, 1)
+LATE = date(2026, 12, 1)
 
 
 def add_duplicates(app: Application, older_state: State) -> tuple[int, int]:

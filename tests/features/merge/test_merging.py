@@ -97,7 +97,8 @@ def test_the_name_that_was_given_up_is_still_found_and_a_list_that_bears_it_adds
 def test_what_was_paid_for_the_cancelled_call_goes_to_the_other_and_the_rest_is_credit(app: Application) -> None:
     both = prepare_duplicates(app)
     pay(app, both.new, 100)
-    before, double = dump_tables(app.store), app.merge.compare(both.old, both.new).duplicate_dues[0]
+    before = dump_tables(app.store)
+    double = app.merge.compare(both.old, both.new).duplicate_dues[0]
     merge_id = merge(app, both.old, both.new, staying=frozenset({double.calls[1].id}))
     active_dues = [(due.id, due.paid) for due in app.dues.member_dues(both.old) if not due.is_cancelled]
     assert active_dues == [(double.calls[1].id, 300)]
@@ -175,7 +176,8 @@ def test_a_frozen_roll_keeps_both_lines_and_one_vote_and_the_pouvoir_follows(app
     app.proxies.record(
         RecordProxy(meeting_id=both.meeting_id, giver_id=both.members["Abeille"], holder_id=both.new), even_if_void=True
     )
-    before, tables = app.meetings.roll(both.meeting_id), dump_tables(app.store)
+    before = app.meetings.roll(both.meeting_id)
+    tables = dump_tables(app.store)
     assert "la liste électorale sera corrigée" in app.merge.compare(both.old, both.new).effects[0].detail
     merge_id = merge(app, both.new, both.old)
     after = app.meetings.roll(both.meeting_id)
@@ -222,7 +224,8 @@ def test_the_same_person_at_the_same_event_counts_once(app: Application) -> None
 def test_who_left_and_was_typed_anew_is_a_member_again_under_the_old_number(app: Application) -> None:
     both = prepare_duplicates(app)
     app.members.change_state(ChangeState(party_id=both.old, state=State.RESIGNED, since=date(2027, 2, 15)))
-    before, number = dump_tables(app.store), app.members.member(both.old).memberships[0].number
+    before = dump_tables(app.store)
+    number = app.members.member(both.old).memberships[0].number
     merge_id = merge(app, both.old, both.new)
     periods = [(membership.state, membership.number) for membership in app.members.member(both.old).memberships]
     assert periods == [(State.ACTIVE, number), (State.RESIGNED, number)]
@@ -258,7 +261,8 @@ def test_what_was_done_since_stays_with_the_kept_record_and_is_told_before(app: 
     assert {item.title for item in seen.stays} == {"1 paiement", "1 tâche"}
     assert {"2 contacts", "1 cotisation"} <= {item.title for item in seen.returns}
     assert_undoable(app, lambda: app.merge.unmerge(merge_id))
-    old, new = app.members.member(both.old), app.members.member(both.new)
+    old = app.members.member(both.old)
+    new = app.members.member(both.new)
     assert (old.name, old.street, len(old.contacts)) == ("Tramontane I.A.", "9, rue Neuve", 1)
     assert (new.is_archived, new.memberships[0].state, len(new.contacts)) == (False, State.ACTIVE, 2)
     assert len(app.dues.payments_for(both.old)) == 2
@@ -268,7 +272,8 @@ def test_what_was_done_since_stays_with_the_kept_record_and_is_told_before(app: 
 
 def test_merges_upon_merges_are_separated_from_the_last(app: Application) -> None:
     both = prepare_duplicates(app)
-    before, first = dump_tables(app.store), merge(app, both.old, both.new)
+    before = dump_tables(app.store)
+    first = merge(app, both.old, both.new)
     second = merge(app, both.members["Abeille"], both.old)
     assert [row.kept_id for row in app.merge.merges()] == [both.members["Abeille"]] * 2
     with pytest.raises(CannotUnmergeError, match="Défaites d’abord"):

@@ -179,7 +179,8 @@ def test_who_has_still_to_pay_is_told_before_and_after_the_touch(app: Applicatio
 def test_each_code_gets_its_verdict(
     app: Application, event_id: int, door: MobileCheckInServer, person: tuple[int, int]
 ) -> None:
-    key, number = app.association.detail().card_key, app.cards.draft().cards[0].number
+    key = app.association.detail().card_key
+    number = app.cards.draft().cards[0].number
     refused = {
         build_card_code(key, number, date(2025, 12, 31)): "a expiré",
         build_card_code("another key", number, date(2027, 12, 31)): "n’est pas reconnu",

@@ -42,7 +42,8 @@ from tests.helpers.workstations import other_workstation
 pytestmark = pytest.mark.both_databases
 
 WEEK = date(2027, 5, 31)
-GREETING, TENDERS = standard_block_id(BlockKind.GREETING), standard_block_id(BlockKind.TENDERS)
+GREETING = standard_block_id(BlockKind.GREETING)
+TENDERS = standard_block_id(BlockKind.TENDERS)
 
 
 @pytest.fixture
@@ -81,7 +82,8 @@ def test_each_reader_gets_his_own_letter(app: Application, reader_ids: dict[str,
         (MAN, "Sans appel d’offres"),
         (PAPER, "Sans appel d’offres"),
     ]
-    woman, man = newsletter_text(letters, WOMAN), newsletter_text(letters, MAN)
+    woman = newsletter_text(letters, WOMAN)
+    man = newsletter_text(letters, MAN)
     assert woman.startswith("Bonjour Claire, ")
     assert "jeu. 17 juin Les mots de passe, 8 h 30 · vous êtes inscrite" in woman
     assert "Un appel d’offres pour vous Audit du CHU Réponse avant le 15 juin · pour votre domaine" in woman
@@ -349,7 +351,8 @@ def test_a_picture_stands_in_the_letter_and_a_document_goes_with_it(
         AddBlock(week=WEEK, kind=BlockKind.DOCUMENT, file_name="Plan.pdf", content=b"%PDF-1.7")
     )
     letters = app.service(NewsletterService).letters()
-    woman, postal_reader = reader(letters, WOMAN), reader(letters, PAPER)
+    woman = reader(letters, WOMAN)
+    postal_reader = reader(letters, PAPER)
     assert "Le nouveau local Pièce jointe : Plan.pdf" in newsletter_text(letters, WOMAN)
     names = [file.name for file in letters.attached_files]
     assert (

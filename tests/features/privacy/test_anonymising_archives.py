@@ -39,7 +39,9 @@ def kept(app: Application) -> set[str]:
 
 
 def test_archives_enclosures_and_the_margins_of_a_text_are_looked_through(app: Application, her: list[int]) -> None:
-    firm, docx, message = add_member(app, "Lanterne"), zipped({"word/document.xml": GUEST}), EmailMessage()
+    firm = add_member(app, "Lanterne")
+    docx = zipped({"word/document.xml": GUEST})
+    message = EmailMessage()
     message.add_attachment(docx, maintype="application", subtype="octet-stream", filename="a.docx")
     files = {
         "a.zip": zipped({"abîmé.pdf": "%PDF-", "b.zip": zipped({"liste.docx": docx})}),

@@ -26,7 +26,8 @@ from tests.helpers.services.tickets_sample import (
     ticket,
 )
 
-HERS, ADDRESS = ("Ombeline", "Dratzkow", "od@ailleurs"), "od@ailleurs.example"
+HERS = ("Ombeline", "Dratzkow", "od@ailleurs")
+ADDRESS = "od@ailleurs.example"
 AFTERWARDS = date(2027, 7, 1)
 
 
@@ -68,7 +69,9 @@ def test_the_address_of_who_ordered_is_hers_alone(app: Application, clock: Fixed
 
 def test_half_a_name_goes_from_what_was_noted_of_his_firm_unless_another_bears_it(app: Application) -> None:
     firms = dues_sample.prepare(app)
-    firm, other, he = firms["Brume"], firms["Caillou"], NewContact(first_name="Aurèle", last_name="Vasseneix")
+    firm = firms["Brume"]
+    other = firms["Caillou"]
+    he = NewContact(first_name="Aurèle", last_name="Vasseneix")
     contact = app.members.add_contact(AddContact(organisation_id=firm, contact=he))
     app.members.add_contact(AddContact(organisation_id=firm, contact=replace(he, last_name="Roy")))
     app.notes.add_note(AddNote(party_id=firm, text="Vasseneix est en arrêt, voir Aurèle"))

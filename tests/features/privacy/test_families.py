@@ -50,7 +50,8 @@ def read_stored_mail(app: Application, party_id: int) -> str:
 
 @pytest.mark.both_databases
 def test_merge_joins_two_households_and_unmerge_restores_them(app: Application, families: Families) -> None:
-    twin, son = add_person(app, "Monique Barbié"), add_person(app, "Paul Barbier")
+    twin = add_person(app, "Monique Barbié")
+    son = add_person(app, "Paul Barbier")
     app.members.group_into_household([twin, son])
     before = load_links(app)
     merge_id = merge(app, families.monique, twin)

@@ -14,7 +14,8 @@ from tests.helpers.services.newsletter_sample import add_newsletter_readers
 from tests.helpers.services.press import contact
 from tests.helpers.services.privacy_sample import find_person, find_values_in_tables
 
-NAME, EMAIL = "Ysaline Quervel", "yq@ailleurs.example"
+NAME = "Ysaline Quervel"
+EMAIL = "yq@ailleurs.example"
 
 
 def add_press_contact(app: Application) -> None:

@@ -59,7 +59,8 @@ def committee(app: Application, clock: FixedClock) -> CommitteeSample:
 def test_a_project_goes_from_its_file_to_its_grid_by_undoable_steps(
     app: Application, committee: CommitteeSample
 ) -> None:
-    service, people = app.service(ProjectsService), committee.people
+    service = app.service(ProjectsService)
+    people = committee.people
     command = committee.build_command(partners=("cierzo", "Joran", "Un laboratoire", "un laboratoire"))
     project = assert_undoable(app, lambda: service.save_project(command))
     row = service.project(project)
@@ -93,7 +94,8 @@ def test_a_project_goes_from_its_file_to_its_grid_by_undoable_steps(
 
 
 def test_nobody_reads_a_project_that_his_firm_is_in(app: Application, committee: CommitteeSample) -> None:
-    project, people = committee.add_reviewed_project(partners=("Cierzo",)), committee.people
+    project = committee.add_reviewed_project(partners=("Cierzo",))
+    people = committee.people
     with pytest.raises(ValidationError) as refused:
         app.service(ProjectsService).name_rapporteurs(
             NameRapporteurs(project_id=project, first_id=people["Joran"], second_id=people["Cierzo"])
@@ -185,7 +187,8 @@ def test_news_are_asked_each_year_until_the_project_is_over(app: Application, co
 def test_what_an_attestation_says_stays_until_the_label_is_withdrawn(
     app: Application, committee: CommitteeSample
 ) -> None:
-    project, service = committee.add_labelled_project(), app.service(ProjectsService)
+    project = committee.add_labelled_project()
+    service = app.service(ProjectsService)
     with pytest.raises(ValidationError, match="LAB-2027-001") as refused:
         service.save_project(
             committee.build_command(call_title="Un autre appel", partners=("Duna",), project_id=project)

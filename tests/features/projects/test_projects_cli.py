@@ -11,7 +11,8 @@ from tests.helpers.proofreading import extract_pdf_text
 
 
 def test_projects_are_listed_shown_and_printed(run: Run, demo: Path, tmp_path: Path) -> None:
-    projects, target = partial(run, "--db", demo, "projects"), tmp_path / "a.pdf"
+    projects = partial(run, "--db", demo, "projects")
+    target = tmp_path / "a.pdf"
     rows = {row["title"]: row for row in json.loads(projects("--json").out)}
     port = rows["Jumeau numérique du port"]
     last = [row["opinion"] for row in rows.values() if row["call_title"] == port["call_title"]]

@@ -227,7 +227,8 @@ def test_a_carrier_of_two_projects_hears_of_each_and_on_paper_too(app: Applicati
         ProjectStage.TO_NOTIFY,
         ProjectStage.FOLLOWED,
     ]
-    letters, pages = app.service(ProjectsService).build_notifications(meeting), io.BytesIO()
+    letters = app.service(ProjectsService).build_notifications(meeting)
+    pages = io.BytesIO()
     (reader,) = letters.addressees
     assert (reader.detail, reader.exclusion_reason) == ("Hydra", None)
     letters.write_pages(
@@ -264,10 +265,8 @@ def test_a_second_meeting_takes_the_project_up_where_the_first_left_it(
     project = committee.write_opinion(
         committee.schedule(committee.add_reviewed_project(closes_on=date(2027, 7, 30))), Opinion.REFUSED
     )
-    first, committee.clock.instant = (
-        committee.current_opinion(project).meeting_id,
-        committee.clock.instant + timedelta(days=4),
-    )
+    first = committee.current_opinion(project).meeting_id
+    committee.clock.instant = committee.clock.instant + timedelta(days=4)
     app.meetings.end_meeting(first, MeetingState.QUORUM_FAILED)
     assert app.service(ProjectsService).project(project).stage is ProjectStage.READY
     committee.meeting = app.planning.call_second_meeting(CallSecondMeeting(meeting_id=first, held_on=date(2027, 6, 25)))
@@ -402,7 +401,9 @@ def test_a_label_rejected_in_the_minutes_is_sent_to_another_sitting(
     project = committee.write_opinion(committee.schedule(committee.add_reviewed_project()))
     committee.open()
     committee.vote(project)
-    current, at, notices = committee.current_opinion(project), committee.clock.now(), list[str]()
+    current = committee.current_opinion(project)
+    at = committee.clock.now()
+    notices = list[str]()
     app.live_meeting.close_meeting(current.meeting_id)
     app.changes.subscribe(lambda changes: notices.extend(changes.notices))
     app.minutes.correct_vote(

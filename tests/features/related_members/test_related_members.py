@@ -134,7 +134,8 @@ def test_each_fact_ties_and_an_address_or_a_public_mailbox_alone_makes_no_group(
         ],
     )
     with app.store.write("Group") as unit:
-        unit.get(Party, ids[4]).parent_id, unit.get(Party, ids[5]).parent_id = ids[3], ids[4]
+        unit.get(Party, ids[4]).parent_id = ids[3]
+        unit.get(Party, ids[5]).parent_id = ids[4]
     findings = app.service(RelatedMembersService).findings(meeting)
     assert [(set(row.group.party_ids), [link.kind for link in row.group.links]) for row in findings.groups] == [
         (set(ids[:3]), [MemberRelationKind.COMPANY, MemberRelationKind.PAYER]),

@@ -49,7 +49,8 @@ from tests.helpers.statutes import record_usual_statutes
 
 pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # scenarios across features
 
-LONG_AGO, THEN = date(2020, 3, 1), datetime(2025, 1, 1, tzinfo=UTC)
+LONG_AGO = date(2020, 3, 1)
+THEN = datetime(2025, 1, 1, tzinfo=UTC)
 TODAY = date(2027, 6, 1)
 PRESENT = RegistrationState.PRESENT
 
@@ -240,7 +241,8 @@ def test_sentences_say_what_rose_what_fell_and_who_never_came(app: Application, 
 def test_a_year_that_runs_is_compared_with_the_same_days_and_a_first_one_with_none(
     app: Application, firms: list[int]
 ) -> None:
-    running, first = app.reports.report(2027), app.reports.report(2025)
+    running = app.reports.report(2027)
+    first = app.reports.report(2025)
     assert reports_text.format_report_period_name(running) == "2027 jusqu’au 1er juin"
     assert [
         (figure.value, figure.before) for figure in running.get_card_figures(ReportCard.HEAD) if figure.key == "events"
@@ -455,7 +457,8 @@ def test_the_workbook_has_numbers_days_and_a_row_for_each_participation(
 
 
 def test_a_part_of_a_year_is_never_taken_for_the_year(app: Application, clock: FixedClock, firms: list[int]) -> None:
-    now, clock.instant = clock.instant, datetime(2026, 6, 1, 10, tzinfo=UTC)
+    now = clock.instant
+    clock.instant = datetime(2026, 6, 1, 10, tzinfo=UTC)
     app.reports.freeze(2026)
     clock.instant = now
     with app.store.read() as unit:
@@ -469,7 +472,8 @@ def test_a_part_of_a_year_is_never_taken_for_the_year(app: Application, clock: F
     app.reports.start_new_version(2026)
     app.reports.attach_to_assembly(2026, meeting)
     adopt(app, clock, firms, meeting)
-    part, whole = app.reports.report(2026, number=1), app.reports.report(2026)
+    part = app.reports.report(2026, number=1)
+    whole = app.reports.report(2026)
     assert [(report.value("events"), report.meeting_id) for report in (part, whole)] == [(1, None), (2, meeting)]
     assert whole.approved_on == date(2027, 6, 17)
     with pytest.raises(UserError, match="déjà approuvée"):
@@ -521,7 +525,8 @@ def test_a_corrected_sentence_is_known_to_be_outdated_once_its_figure_moves(app:
 
 
 def test_a_firm_is_accompanied_once_whatever_its_appointments(app: Application, firms: list[int]) -> None:
-    met, midnight = NoteKind.APPOINTMENT, datetime(2025, 12, 31, 23, 30, tzinfo=UTC)
+    met = NoteKind.APPOINTMENT
+    midnight = datetime(2025, 12, 31, 23, 30, tzinfo=UTC)
     with app.store.write("Sample") as unit:
         for rank, kind, at in ((0, met, midnight), (0, met, midnight), (1, NoteKind.CALL, midnight), (1, met, THEN)):
             unit.add(Note(party_id=firms[rank], kind=kind, at=at, text="Vu"))
@@ -557,7 +562,8 @@ def test_the_first_year_of_a_file_shows_only_what_was_entered(app: Application) 
 def test_loyalty_begins_with_the_first_whole_year_of_the_file(app: Application) -> None:
     leaver, _stayer = create_with_members(app, {}, {}, entered_on=date(2026, 10, 1))
     app.members.change_state(ChangeState(party_id=leaver, state=State.RESIGNED, since=date(2026, 11, 1)))
-    first, second = app.reports.report(2026), app.reports.report(2027)
+    first = app.reports.report(2026)
+    second = app.reports.report(2027)
     assert (first.get("loyalty"), first.value("left"), figure_text(second, "loyalty")) == (None, 1, "100 %")
     assert [figure.name for figure in second.get_card_figures(ReportCard.YEARS)] == ["2026", "2027"]
 

@@ -110,7 +110,8 @@ def test_a_chapter_changed_by_a_colleague_is_not_overwritten(app: Application) -
 
 
 def test_officers_are_named_unless_they_refuse_publication(app: Application) -> None:
-    president, treasurer = add_person(app, "Anne Allain"), add_person(app, "Yves Briand")
+    president = add_person(app, "Anne Allain")
+    treasurer = add_person(app, "Yves Briand")
     offices = ((MandateFunction.PRESIDENT, president), (MandateFunction.TREASURER, treasurer))
     app.committees.name_officers(NameOfficers(officers=offices))
     with app.store.write("Sample") as unit:
@@ -160,7 +161,8 @@ def test_the_word_file_has_the_paragraphs_and_photos_of_the_pdf(app: Application
     write(app, "president", "Merci à **tous**.")
     add_photo(app, "president", tmp_path)
     app.reports.write_docx(app.reports.report(YEAR), file := tmp_path / "rapport.docx")
-    document, printed = docx.Document(str(file)), read(app)
+    document = docx.Document(str(file))
+    printed = read(app)
     paragraphs = [collapse_spaces(paragraph.text) for paragraph in document.paragraphs]
     assert "Merci à tous." in paragraphs
     assert [text for text in paragraphs if text not in printed] == []

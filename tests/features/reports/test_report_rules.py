@@ -20,7 +20,8 @@ def test_shares_printed_together_add_up_to_a_hundred() -> None:
 
 @given(st.lists(st.integers(0, 10_000), min_size=1, max_size=40).filter(any))
 def test_no_share_is_a_tenth_away_from_its_value(values: list[int]) -> None:
-    percentages, whole = compute_per_mille_shares(values), sum(values)
+    percentages = compute_per_mille_shares(values)
+    whole = sum(values)
     assert sum(percentages) == 1000
     assert all(abs(share * whole - 1000 * value) < whole for share, value in zip(percentages, values, strict=True))
 

@@ -87,7 +87,8 @@ def test_it_reads_again_only_what_was_written_and_records_nothing(app: Applicati
     app.association.set_feature_enabled("grants", False)  # grants read the tasks too
     app.search.find("caillou")
     app.notes.save_task(SaveTask(text="Commander des badges"))
-    before, read = app.history(), list[int]()
+    before = app.history()
+    read = list[int]()
     app.search.update_index(Progress(lambda done, _total, _text: read.append(done)))
     assert len(read) == 2  # the notes and the objectives
     app.search.update_index(Progress(lambda done, _total, _text: read.append(done)))

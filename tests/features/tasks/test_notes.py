@@ -27,7 +27,8 @@ from tests.helpers.workstations import other_workstation
 
 pytestmark = pytest.mark.both_databases
 
-TODAY, THURSDAY = date(2027, 6, 1), date(2027, 6, 3)
+TODAY = date(2027, 6, 1)
+THURSDAY = date(2027, 6, 3)
 
 
 @pytest.fixture
@@ -48,7 +49,9 @@ def saved(folder: Path, name: str, content: bytes = b"%PDF plan") -> Path:
 
 def email(folder: Path, sender: str, text: str, *, kind: str = "plain") -> Path:
     message = EmailMessage()
-    message["From"], message["Subject"], message["Date"] = sender, "Stand d’été", "Fri, 28 May 2027 09:40:00 +0200"
+    message["From"] = sender
+    message["Subject"] = "Stand d’été"
+    message["Date"] = "Fri, 28 May 2027 09:40:00 +0200"
     message.set_content(text, subtype=kind, charset="iso-8859-1")
     message.add_attachment(b"logo", "image", "png", filename="logo.png", disposition="inline", cid="<logo>")
     message.add_attachment(b"%PDF devis", "application", "pdf", filename="devis été.pdf")
@@ -78,7 +81,8 @@ def test_one_note_is_pinned_else_the_notes_that_a_list_brought(app: Application,
 
 
 def test_what_a_colleague_corrected_meanwhile_is_not_written_over(app: Application, member: int) -> None:
-    note, task = app.notes.add_note(AddNote(party_id=member, text="A")), app.notes.save_task(SaveTask(text="A"))
+    note = app.notes.add_note(AddNote(party_id=member, text="A"))
+    task = app.notes.save_task(SaveTask(text="A"))
     with other_workstation(app) as other:
         other.notes.edit_note(EditNote(id=note, version=1, text="B"))
         other.notes.save_task(SaveTask(id=task, version=1, text="B"))
@@ -152,7 +156,8 @@ def test_200_mb_are_refused_with_their_size_and_unread(
 
 
 def test_of_files_of_which_one_cannot_be_had_none_is_kept(app: Application, member: int, tmp_path: Path) -> None:
-    plan, before = saved(tmp_path, "plan.pdf"), dump_tables(app.store)
+    plan = saved(tmp_path, "plan.pdf")
+    before = dump_tables(app.store)
     empty = saved(tmp_path, "a.pdf", b"")
     for wrong, message in (([tmp_path], "dossier"), ([empty], "vide"), ([plan] * 30, "31 fichiers")):
         with pytest.raises(UserError, match=message):

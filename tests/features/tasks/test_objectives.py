@@ -43,7 +43,8 @@ def test_an_objective_is_renamed_and_removed_without_losing_its_tasks(app: Appli
 
 def test_a_closed_task_keeps_its_closing_time_when_its_progress_is_noted(app: Application, clock: FixedClock) -> None:
     command = SaveTask(text="Salon", state=TaskState.DROPPED)
-    command, closed_at = replace(command, id=app.notes.save_task(command)), clock.now()
+    command = replace(command, id=app.notes.save_task(command))
+    closed_at = clock.now()
     clock.instant += timedelta(days=3)
     app.notes.save_task(replace(command, progress="Trois inscrits."))
     (task,) = app.notes.tasks(done=True)
@@ -55,7 +56,8 @@ def test_a_closed_task_keeps_its_closing_time_when_its_progress_is_noted(app: Ap
 
 def test_a_planned_task_is_mine_once_it_has_my_name_or_a_due_date(app: Application) -> None:
     """EVT-12."""
-    planned, tomorrow = SaveTask(text="Un jour", objective="Grandir", term=TaskTerm.SHORT), date(2027, 6, 2)
+    planned = SaveTask(text="Un jour", objective="Grandir", term=TaskTerm.SHORT)
+    tomorrow = date(2027, 6, 2)
     app.notes.save_task(planned)
     app.notes.save_task(replace(planned, text="Pour moi", assignee="Camille Morel", due_on=tomorrow))
     app.notes.save_task(replace(planned, text="Pour tous", due_on=tomorrow))

@@ -57,7 +57,8 @@ def read(file: Path) -> str:
 
 def board_of(app: Application, present: int, *, ends: time | None = time(14)) -> None:
     """Create a closed board meeting with ``present`` attendees, one excused member and one guest."""
-    board, firm = create_board(app), company(app, "Abeille")
+    board = create_board(app)
+    firm = company(app, "Abeille")
     people = [person(app, f"Anne Nom{rank}") for rank in range(present + 1)]
     app.committees.save_mandate(
         SaveMandate(body_id=board, person_id=people[1], organisation_id=firm, starts_on=date(2026, 6, 1))
@@ -187,7 +188,8 @@ def test_all_work_at_a_commission_and_only_its_leader_at_a_club(
     app: Application, kind: CommitteeKind, count: int
 ) -> None:
     create_board(app)
-    body, day = app.committees.save_committee(SaveCommittee(name="Cyber", kind=kind)), date(2027, 5, 12)
+    body = app.committees.save_committee(SaveCommittee(name="Cyber", kind=kind))
+    day = date(2027, 5, 12)
     people = [person(app, name) for name in ("Nadia Nasri", "Luc Morin")]
     app.committees.save_mandate(
         SaveMandate(body_id=body, person_id=people[0], starts_on=day, function=MandateFunction.LEADER)
@@ -213,7 +215,8 @@ def test_all_work_at_a_commission_and_only_its_leader_at_a_club(
 
 def test_each_person_has_one_sheet_to_sign_and_one_attestation(app: Application, tmp_path: Path) -> None:
     create_board(app)
-    file, ali = tmp_path / "a.pdf", person(app, "Ali Zeller")
+    file = tmp_path / "a.pdf"
+    ali = person(app, "Ali Zeller")
     with pytest.raises(NoHoursError):
         app.service(VolunteeringService).print_hours(file, 2026)
     with pytest.raises(NoHoursError):
@@ -235,7 +238,8 @@ def test_the_annex_is_that_of_the_financial_year(app: Application, tmp_path: Pat
     create_board(app)
     with app.store.write("Sample") as unit:
         own = unit.get(Association, 1)
-        own.year_kind, own.year_start_month = MembershipYearKind.FIXED, 9
+        own.year_kind = MembershipYearKind.FIXED
+        own.year_start_month = 9
     give(app, person(app, "Ali Zeller"), (date(2026, 8, 31), 100), (date(2026, 9, 1), 3), (date(2027, 2, 1), 4))
     for year in (2026, 2027):  # the one that begins in 2027 has not begun
         app.service(VolunteeringService).print_hours_annex(file := tmp_path / "a.pdf", year)

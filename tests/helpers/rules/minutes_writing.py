@@ -18,7 +18,8 @@ from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.members.rules import Channel
 
-WOMAN, MAN = build_formatted_name("Hélène Fournier", "Madame"), build_formatted_name("Karim Khelifi", "Monsieur")
+WOMAN = build_formatted_name("Hélène Fournier", "Madame")
+MAN = build_formatted_name("Karim Khelifi", "Monsieur")
 
 
 def vote(

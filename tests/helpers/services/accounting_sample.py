@@ -23,10 +23,8 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Party
 from tests.helpers.services.bank_sample import import_into_account
 
-YEAR, NEXT_YEAR = (
-    AccountingPeriod(date(2027, 1, 1), date(2027, 12, 31)),
-    AccountingPeriod(date(2028, 1, 1), date(2028, 12, 31)),
-)
+YEAR = AccountingPeriod(date(2027, 1, 1), date(2027, 12, 31))
+NEXT_YEAR = AccountingPeriod(date(2028, 1, 1), date(2028, 12, 31))
 FEC = "751437872FEC20271231.txt"
 
 
@@ -45,7 +43,9 @@ def add_invoicing_details(app: Application) -> None:
         association = unit.get(Association, 1)
         association.siret = "75143787200029"
         for record in (association, *unit.session.query(Party)):
-            record.street, record.postcode, record.city = "8, place des Ateliers", "63000", "Clermont-Ferrand"
+            record.street = "8, place des Ateliers"
+            record.postcode = "63000"
+            record.city = "Clermont-Ferrand"
 
 
 def statement(app: Application, *lines: tuple[date, str, object]) -> int:

@@ -18,7 +18,8 @@ from secretariat.features.members.rules import Channel, ContactRoleKind
 from tests.helpers.setup_cache import cached_setup
 from tests.helpers.statutes import record_usual_statutes
 
-MEMBERS, LATE = 180, 6
+MEMBERS = 180
+LATE = 6
 _HEADS = (
     "Abeille",
     "Brume",

@@ -9,7 +9,9 @@ from secretariat.application import Application
 from secretariat.features.charters.commands import SaveCharter, SaveSignature
 from secretariat.features.charters.service import ChartersService
 
-FIRST, SECOND, TODAY = date(2026, 1, 10), date(2027, 1, 15), date(2027, 6, 1)
+FIRST = date(2026, 1, 10)
+SECOND = date(2027, 1, 15)
+TODAY = date(2027, 6, 1)
 
 
 def write(app: Application, pledge_id: int | None = None, **overrides: Any) -> int:

@@ -124,7 +124,8 @@ def addressee(letters: Correspondence, party_id: int) -> Addressee:
 
 def read_letter_texts(letters: Correspondence, party_id: int) -> tuple[str, str]:
     """Proofread a member's letter and return its printed and e-mail texts, each on one line."""
-    reader, file = addressee(letters, party_id), io.BytesIO()
+    reader = addressee(letters, party_id)
+    file = io.BytesIO()
     subject, text = proofread_letter(letters, reader)
     letters.write_pages(file, [reader], ())
     return flat(extract_pdf_text(file.getvalue())), flat(f"{subject} | {text}")

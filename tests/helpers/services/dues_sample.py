@@ -17,8 +17,11 @@ from secretariat.features.members.models import Category, Headcount, Membership,
 from secretariat.features.members.rules import State
 from tests.helpers.setup_cache import cached_setup
 
-COMPANIES, HONORARY, SCHOOLS = 1, 2, 3
-JANUARY, DUE_ON = date(2027, 1, 4), date(2027, 2, 28)
+COMPANIES = 1
+HONORARY = 2
+SCHOOLS = 3
+JANUARY = date(2027, 1, 4)
+DUE_ON = date(2027, 2, 28)
 
 
 def build_brackets(category_id: int = COMPANIES) -> tuple[ScaleLineRow, ...]:

@@ -21,7 +21,8 @@ from tests.helpers.services.event_tickets import pay
 from tests.helpers.services.meetings_sample import build_assembly, prepare
 from tests.helpers.setup_cache import cached_setup
 
-OLD_MAIL, NEW_MAIL = "marc@abeille.example.org", "marc@brume.example.org"
+OLD_MAIL = "marc@abeille.example.org"
+NEW_MAIL = "marc@brume.example.org"
 JUNE_10 = date(2027, 6, 10)
 
 
@@ -41,7 +42,8 @@ class Marc:
 @cached_setup
 def marc(app: Application) -> Marc:
     sample = prepare(app)
-    firm, since = sample.members["Abeille"], date(2024, 1, 1)
+    firm = sample.members["Abeille"]
+    since = date(2024, 1, 1)
     contact, alternate = (
         app.members.add_contact(AddContact(organisation_id=firm, contact=NewContact(since=since, **values)))
         for values in (

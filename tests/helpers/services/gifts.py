@@ -23,8 +23,10 @@ def confirm_entitlement(app: Application, signature: Path | None = None) -> None
     """Give the association all that a tax receipt says about it."""
     with app.store.write("Registered") as unit:
         association = unit.get(Association, 1)
-        association.rna, association.street = "W632001234", "8, place des Ateliers"
-        association.postcode, association.city = "63000", "Clermont-Ferrand"
+        association.rna = "W632001234"
+        association.street = "8, place des Ateliers"
+        association.postcode = "63000"
+        association.city = "Clermont-Ferrand"
     stored = app.service(GiftsService).book().entitlement
     command = SaveEntitlement(
         version=stored.version if stored else None,

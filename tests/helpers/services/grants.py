@@ -13,7 +13,9 @@ from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.rules import CategoryKey
 
-NOTIFIED, PAID_ON, TODAY = date(2026, 1, 12), date(2026, 4, 3), date(2027, 6, 1)
+NOTIFIED = date(2026, 1, 12)
+PAID_ON = date(2026, 4, 3)
+TODAY = date(2027, 6, 1)
 
 
 def asked(app: Application, amount: int = 120_000, **other: Any) -> int:

@@ -25,7 +25,9 @@ from secretariat.features.members.rules import Channel, ContactRoleKind, State
 from tests.helpers.setup_cache import cached_setup
 from tests.helpers.statutes import record_usual_statutes
 
-COMPANIES, HONORARY, FRIENDS = 1, 2, 3
+COMPANIES = 1
+HONORARY = 2
+FRIENDS = 3
 HELD_ON = date(2027, 6, 17)
 
 

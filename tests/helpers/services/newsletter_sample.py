@@ -11,8 +11,12 @@ from secretariat.features.members.models import Category
 from secretariat.features.members.rules import Channel, ContactRoleKind, Purpose, State
 from tests.helpers.setup_cache import cached_setup
 
-WOMAN, MAN, PAPER, CANDIDATE = "Abeille Data", "Écume & Fils", "Orme Conseil", "Sorbier Web"
-SAFETY, WEB = "Cybersécurité", "Développement web"
+WOMAN = "Abeille Data"
+MAN = "Écume & Fils"
+PAPER = "Orme Conseil"
+CANDIDATE = "Sorbier Web"
+SAFETY = "Cybersécurité"
+WEB = "Développement web"
 
 
 @cached_setup
@@ -48,7 +52,8 @@ def add_newsletter_readers(app: Application, recently: date | None = None) -> di
         email="hugo@ecume.example",
         roles=(ContactRoleKind.CONVOCATIONS,),
     )
-    since, recently = date(2020, 3, 1), recently or app.today - timedelta(days=12)
+    since = date(2020, 3, 1)
+    recently = recently or app.today - timedelta(days=12)
     consent = NewConsent(purpose=Purpose.PUBLICATION, given_on=recently)
     return {
         WOMAN: app.members.add_member(

@@ -8,7 +8,8 @@ from zoneinfo import ZoneInfo
 from secretariat.application import Application
 from secretariat.features.dues.rows import DueRow
 
-TODAY, KEPT_UNTIL = date(2027, 6, 1), date(2027, 6, 30)
+TODAY = date(2027, 6, 1)
+KEPT_UNTIL = date(2027, 6, 30)
 JULY = datetime(2027, 7, 5, 9, tzinfo=ZoneInfo("Europe/Paris"))
 
 

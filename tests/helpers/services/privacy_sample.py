@@ -59,7 +59,8 @@ PERSONAL_VALUES = (
     "contrebasse",
     "sans gluten",
 )
-CONTACT, GUEST = "Aurèle Vasseneix", "Ombeline Dratzkow"
+CONTACT = "Aurèle Vasseneix"
+GUEST = "Ombeline Dratzkow"
 
 
 @dataclass(frozen=True)

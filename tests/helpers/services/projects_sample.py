@@ -38,7 +38,8 @@ from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.setup_cache import cached_setup
 from tests.helpers.statutes import record_usual_statutes
 
-HELD_ON, CLOSES_ON = date(2027, 6, 4), date(2027, 6, 15)
+HELD_ON = date(2027, 6, 4)
+CLOSES_ON = date(2027, 6, 15)
 FIRMS = (
     "Alizé",
     "Borée",
@@ -66,7 +67,8 @@ def _create_committee(app: Application) -> tuple[int, dict[str, int], dict[str, 
     )
     record_usual_statutes(app)
     set_rule(app, "quorum", "1/2", MeetingKind.COMMISSION)
-    category, firms = app.members.save_category(SaveCategory(name="Entreprises")), {}
+    category = app.members.save_category(SaveCategory(name="Entreprises"))
+    firms = {}
     for firm, name in zip(FIRMS, NAMES, strict=False):
         first, last = name.split()
         person = ("Madame" if first in WOMEN else "Monsieur", first, last)
@@ -146,7 +148,8 @@ class CommitteeSample:
         return opinion
 
     def vote(self, project: int, yes: int = 7, no: int = 0) -> VoteFigures:
-        resolution, voting = self.current_opinion(project).resolution_id, self.app.voting
+        resolution = self.current_opinion(project).resolution_id
+        voting = self.app.voting
         self.clock.instant += timedelta(minutes=10)
         voting.open_vote(resolution)
         counts = (GroupTally(tally=VoteTally(for_count=yes, against_count=no)),)

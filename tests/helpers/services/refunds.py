@@ -11,8 +11,12 @@ from secretariat.features.dues.commands import RefundCredit
 from tests.helpers.services.accounting_sample import YEAR, pay
 from tests.helpers.services.dues_sample import prepare_with_dues
 
-MARCH, APRIL, MAY = date(2027, 3, 1), date(2027, 4, 1), date(2027, 5, 1)
-BANK, CASH, CHEQUES = "512", "530", "5112"
+MARCH = date(2027, 3, 1)
+APRIL = date(2027, 4, 1)
+MAY = date(2027, 5, 1)
+BANK = "512"
+CASH = "530"
+CHEQUES = "5112"
 
 
 def overpaid(app: Application, currency: str = "EUR", **more: Any) -> dict[str, int]:

@@ -60,7 +60,8 @@ def ticket(order: int, name: str, email: str, amount: str = "45,00", **overrides
         "lunch": "",
         "day": "27/05/2027",
     } | overrides
-    (first, last), (payer_first, payer_last) = name.split(" ", 1), values["payer"].split(" ", 1)
+    first, last = name.split(" ", 1)
+    payer_first, payer_last = values["payer"].split(" ", 1)
     return ";".join(
         map(
             str,

@@ -46,7 +46,9 @@ from tests.helpers.ui.voting_steps import count_keys
 from tests.helpers.ui.windows import show_first_page
 
 PARIS = ZoneInfo("Europe/Paris")
-_FOOT, _HEAD = 56, 785  # in points; headers and footers lie outside and could split a sentence
+# in points; headers and footers lie outside and could split a sentence
+_FOOT = 56
+_HEAD = 785
 
 
 def read_pdf_body(pdf: bytes) -> str:
@@ -59,7 +61,8 @@ def read_pdf_body(pdf: bytes) -> str:
 
 def find_missing_facts(text: str, *facts: str) -> list[str]:
     """Return the ``facts`` that do not appear in ``text`` in the given order."""
-    missing, index = [], 0
+    missing = []
+    index = 0
     for fact in facts:
         if fact in text[index:]:
             index = text.index(fact, index) + len(fact)
@@ -72,7 +75,9 @@ class AssemblyDriver:
     """Drive the main window. Members are designated by number, from 1; confirmations are answered yes."""
 
     def __init__(self, window: MainWindow, clock: FixedClock, hands: SimulatedUser) -> None:
-        self.window, self.clock, self.hands = window, clock, hands
+        self.window = window
+        self.clock = clock
+        self.hands = hands
         self.app: Application = window.context.opened
         self.meeting = 0
         window.context.ask = lambda *_args, **_more: True
@@ -149,7 +154,8 @@ class AssemblyDriver:
 
         The first person becomes the signatory.
         """
-        category, new_members = self.app.members.save_category(SaveCategory(name="Adhérents")), []
+        category = self.app.members.save_category(SaveCategory(name="Adhérents"))
+        new_members = []
         for rank, member in enumerate(members, 1):
             person, _comma, name = member.partition(", ")
             civility, first_name, last_name = person.split(" ", 2)
@@ -172,10 +178,8 @@ class AssemblyDriver:
 
     def enter_statutes(self, text: str) -> None:
         """Answer the interview from a ``real_statutes`` text, pressing Alt+N where it is silent."""
-        interview, by_question = (
-            open_statutes(self.window),
-            {command.question: command for command in parse_answers(text)},
-        )
+        interview = open_statutes(self.window)
+        by_question = {command.question: command for command in parse_answers(text)}
         self.hands.wait()
         assert not interview.since.isVisible(), "first statutes hold since always"
         while (card := interview.card) is not None:
@@ -343,7 +347,8 @@ def open_assembly_driver(
     association: CreateAssociation, home: Path, qtbot: QtBot, hands: SimulatedUser
 ) -> Iterator[AssemblyDriver]:
     """Yield a driver on a new, empty association, on 1 March 2027."""
-    clock, file = FixedClock(datetime(2027, 3, 1, 10, 0, tzinfo=PARIS)), home / "lived.secretariat"
+    clock = FixedClock(datetime(2027, 3, 1, 10, 0, tzinfo=PARIS))
+    file = home / "lived.secretariat"
     app = Application(Store.create(file, clock=clock, actor="Camille Morel", workstation="other"))
     app.association.create_association(association)
     app.store.close()

@@ -63,7 +63,9 @@ class BookDriver:
     """Open an empty club with a September season on ``TODAY``; ``rates`` holds its category ids by name."""
 
     def __init__(self, window: MainWindow, hands: SimulatedUser, folder: Path) -> None:
-        self.window, self.hands, file = window, hands, folder / "club.secretariat"
+        self.window = window
+        self.hands = hands
+        file = folder / "club.secretariat"
         app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
         app.store.clock = FixedClock(morning(TODAY))
         self.rates = create_club(app)

@@ -65,7 +65,8 @@ class Screen:
     """The page with what a test needs around it."""
 
     def __init__(self, page: EventsPage, context: UiContext) -> None:
-        self.page, self.context = page, context
+        self.page = page
+        self.context = context
         self.notices: list[Any] = []
         context.notices.posted.connect(self.notices.append)
 

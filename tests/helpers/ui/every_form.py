@@ -201,7 +201,8 @@ def in_headcounts(window: MainWindow) -> None:
     settle(window)
     page = window.current_page()
     assert isinstance(page, DuesPage)
-    entry, rows = page.headcounts.entry, page.headcounts.list.model.rows
+    entry = page.headcounts.entry
+    rows = page.headcounts.list.model.rows
     if not entry.member.text():  # one for whom what is typed here is no surprise
         entry.begin_entry(next(replace(row, declared=None) for row in rows if 12 < row.known < 60))
 

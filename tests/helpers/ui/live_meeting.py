@@ -32,7 +32,10 @@ class Held:
     """A board of seventeen with three resolutions, its window, and the clock of that afternoon."""
 
     def __init__(self, app: Application, clock: FixedClock, meeting: int, people: dict[str, int]) -> None:
-        self.app, self.clock, self.meeting, self.people = app, clock, meeting, people
+        self.app = app
+        self.clock = clock
+        self.meeting = meeting
+        self.people = people
         self.page: LiveMeetingPage
         self.settle: Settle
 

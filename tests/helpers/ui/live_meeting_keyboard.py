@@ -26,14 +26,18 @@ from tests.helpers.services.meetings_sample import MeetingSample, prepare
 from tests.helpers.ui.live_assembly import PARIS, evening
 from tests.helpers.ui.windows import settle
 
-ENTER, NONE, CONTROL = Qt.Key.Key_Return, Qt.KeyboardModifier.NoModifier, Qt.KeyboardModifier.ControlModifier
+ENTER = Qt.Key.Key_Return
+NONE = Qt.KeyboardModifier.NoModifier
+CONTROL = Qt.KeyboardModifier.ControlModifier
 
 
 class Typist:
     """Somebody with a keyboard and no mouse: keys go to whatever has the focus."""
 
     def __init__(self, main: MainWindow, clock: FixedClock, sample: MeetingSample) -> None:
-        self.main, self.clock, self.sample = main, clock, sample
+        self.main = main
+        self.clock = clock
+        self.sample = sample
         assert main.context.app is not None
         self.app: Application = main.context.app
 

@@ -39,14 +39,17 @@ def write_to(app: Application, *channels: Channel, title: str = "Appel de cotisa
     return app.outbox.enqueue(QueueMailing(title=title, sender=SENDER, messages=messages, held_s=0))
 
 
-EMAIL, PAPER = Channel.EMAIL, Channel.PAPER
+EMAIL = Channel.EMAIL
+PAPER = Channel.PAPER
 
 
 class MailPageDriver:
     """Drive the mail page in the main window."""
 
     def __init__(self, window: MainWindow, hands: SimulatedUser) -> None:
-        self.window, self.hands, self.app = window, hands, get_app(window)
+        self.window = window
+        self.hands = hands
+        self.app = get_app(window)
 
     def open(self, route: MailRoute = MailRoute()) -> MailPage:
         self.window.go_to(route)

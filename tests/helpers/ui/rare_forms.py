@@ -133,7 +133,8 @@ def _mark_a_debtor_paid(window: MainWindow) -> None:
 
 def _date_a_deposit_slip(window: MainWindow) -> None:
     app = window.context.opened
-    day, method = app.today - timedelta(days=1), PaymentMethod.CHEQUE
+    day = app.today - timedelta(days=1)
+    method = PaymentMethod.CHEQUE
     app.dues.record_payment(
         RecordPayment(payer="Luc Roy", paid_on=day, amount=Decimal(9), method=method, is_another=True)
     )
@@ -155,7 +156,8 @@ def _make_credit_opener(button: str) -> WindowAction:
 
 
 def _open_refund(window: MainWindow) -> None:
-    app, row = window.context.opened, registration_forms.show_priced_registration(window)[2]
+    app = window.context.opened
+    row = registration_forms.show_priced_registration(window)[2]
     if row.left > 0:
         event_tickets.pay(app, row, row.left)
     actions, detail, row = registration_forms.show_priced_registration(window)

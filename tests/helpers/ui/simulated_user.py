@@ -67,7 +67,8 @@ class SimulatedUser:
         """Press keys one after the other, such as « Return », « Esc » or « Ctrl+K »."""
         for key in keys:
             stroke = QKeySequence(key)[0]
-            front, modifiers = self._find_focus_window(), stroke.keyboardModifiers()
+            front = self._find_focus_window()
+            modifiers = stroke.keyboardModifiers()
             QTest.keyPress(front, stroke.key(), modifiers)
             # Release keys one by one: the key may have closed its window, and Qt would send to a deleted one.
             for released_key in (stroke.key(), *(key for modifier, key in _MODIFIERS.items() if modifiers & modifier)):
@@ -135,7 +136,8 @@ class SimulatedUser:
             due = min(((self._remaining_ms(timer), timer) for timer in timers), key=lambda pair: pair[0], default=None)
             if due is None or due[0] > ms:
                 break
-            left, timer = max(0, due[0]), due[1]
+            left = max(0, due[0])
+            timer = due[1]
             ms -= left
             self._advance_timers(left, timers)
             timer_id = timer.timerId()

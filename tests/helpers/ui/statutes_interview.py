@@ -20,11 +20,9 @@ def open_statutes(window: MainWindow, article: str = "", meeting_id: int | None 
 
 def answer_interview(window: MainWindow, text: str) -> list[str]:
     """Answer the interview from a ``real_statutes`` text, close it and return the question keys asked."""
-    dialog, by_question, asked = (
-        open_statutes(window),
-        {command.question: command for command in parse_answers(text)},
-        [],
-    )
+    dialog = open_statutes(window)
+    by_question = {command.question: command for command in parse_answers(text)}
+    asked = []
     while dialog.card is not None:
         card = dialog.card
         answer = by_question[card.question.key]

@@ -85,7 +85,10 @@ class Treasurer:
     """Drive the window by keyboard and mouse; only the clock and the system dialogs are faked."""
 
     def __init__(self, window: MainWindow, hands: SimulatedUser, clock: FixedClock, folder: Path) -> None:
-        self.window, self.hands, self._clock, self.folder = window, hands, clock, folder
+        self.window = window
+        self.hands = hands
+        self._clock = clock
+        self.folder = folder
 
     # Actions
 
@@ -180,7 +183,8 @@ class Treasurer:
 
     def import_statement(self, opening: int, *lines: tuple[str, str, int]) -> None:
         """Import ``(date, label, amount)`` bank lines, with a running balance from ``opening``."""
-        rows, file = ["Date;Libellé;Montant;Solde"], self.folder / f"releve-{opening}.csv"
+        rows = ["Date;Libellé;Montant;Solde"]
+        file = self.folder / f"releve-{opening}.csv"
         for day, text, amount in lines:
             opening += amount
             rows.append(f"{day};{text};{amount},00;{opening},00")

@@ -56,10 +56,12 @@ def _card(title: str, *items: object) -> CardPanel:
 
 
 def _buttons() -> CardPanel:
-    primary, secondary = button("Focus", "primary"), button("Focus")
+    primary = button("Focus", "primary")
+    secondary = button("Focus")
     for focused_button in (primary, secondary):
         focused_button.setObjectName("focused")
-    off_primary, off = button("Inactif", "primary", icon="check"), button("Inactif", icon="edit")
+    off_primary = button("Inactif", "primary", icon="check")
+    off = button("Inactif", icon="edit")
     off_primary.setEnabled(False)
     off.setEnabled(False)
     return _card(
@@ -108,17 +110,22 @@ def _fields() -> CardPanel:
 
 
 def _filters() -> CardPanel:
-    everyone, late = Chip("Tous", count=158), Chip("En retard", count=19)
+    everyone = Chip("Tous", count=158)
+    late = Chip("En retard", count=19)
     everyone.setChecked(True)
-    region, kind = Chip("Département", kind="field"), Chip("Collège", kind="field")
+    region = Chip("Département", kind="field")
+    kind = Chip("Collège", kind="field")
     kind.set_value("Entreprises")
-    on, off, part = QCheckBox("Coché"), QCheckBox("Non coché"), QCheckBox("Partiel")
+    on = QCheckBox("Coché")
+    off = QCheckBox("Non coché")
+    part = QCheckBox("Partiel")
     on.setChecked(True)
     part.setTristate(True)
     from PySide6.QtCore import Qt
 
     part.setCheckState(Qt.CheckState.PartiallyChecked)
-    chosen, other = QRadioButton("Choisi"), QRadioButton("Autre")
+    chosen = QRadioButton("Choisi")
+    other = QRadioButton("Autre")
     group = QButtonGroup(on)
     group.addButton(chosen)
     group.addButton(other)
@@ -141,7 +148,8 @@ def _filters() -> CardPanel:
 
 
 def _notices() -> CardPanel:
-    done, warned = NoticeBar(), NoticeBar()
+    done = NoticeBar()
+    warned = NoticeBar()
     card = _card("Avis avec annulation et barre d’actions groupées", done, warned)
     done.show_message("Paiement de 300,00\u00a0€ enregistré pour Caillou & Fils", undo=True)
     warned.show_message(

@@ -70,9 +70,11 @@ def find_expected_roles(
     site: str, feature: str, *, adds_payments: bool, adds_rates: bool, adds_iban: bool
 ) -> tuple[set[Role], set[Role]]:
     """Return the roles that must be allowed an action, and those that must be refused, in a test of a feature."""
-    performers, either_way = _find_performers(site), _EITHER_WAY.get(site, set())
+    performers = _find_performers(site)
+    either_way = _EITHER_WAY.get(site, set())
     if site in _SENDING:  # a letter is for whoever keeps its subject
-        performers, either_way = _find_performers(f"{feature}/") or BOTH, BOTH
+        performers = _find_performers(f"{feature}/") or BOTH
+        either_way = BOTH
     is_import = site == "members/importing/service:run"  # which leaves the payments out
     if adds_rates or adds_iban or (adds_payments and not is_import):
         performers = performers - SECRETARY

@@ -80,7 +80,9 @@ def _list_writing_methods() -> set[str]:
 
 class _ObservedService:
     def __init__(self, trials: _Trials, store: Store, service_class: Any, service: Any) -> None:
-        self._call, self._service, self._names = partial(trials.call, store, service_class), service, trials.methods
+        self._call = partial(trials.call, store, service_class)
+        self._service = service
+        self._names = trials.methods
 
     def __getattr__(self, name: str) -> Any:
         attribute = getattr(self._service, name)
@@ -114,7 +116,9 @@ class _Trials:
         is_familiar = self._repeats[key := (os.environ["PYTEST_CURRENT_TEST"], name)] >= _MAX_REPEATS
         if self._is_in_call or is_familiar or store.file is None or store.role is not Role.FULL:
             return method(*args, **kwargs)
-        self._is_in_call, self._written, own_entry_ids = True, [], set(store._own_entry_ids)
+        self._is_in_call = True
+        self._written = []
+        own_entry_ids = set(store._own_entry_ids)
         try:
             with closing(sqlite3.connect(":memory:")) as before, closing(store.engine.raw_connection()) as live:
                 live.driver_connection.backup(before)
@@ -148,11 +152,14 @@ class _Trials:
         allowed, refused = find_expected_roles(
             site, Path(test).parts[2], adds_payments=added[0], adds_rates=added[1], adds_iban=added[2]
         )
-        store, log, failures = self.app.store, self.app.undo_log, []
+        store = self.app.store
+        log = self.app.undo_log
+        failures = []
         for position, doer in enumerate(sorted(allowed - {Role.FULL}) or [Role.FULL]):
             reset()
             for step, work in (("do", act), ("undo", log.undo), ("redo", log.redo)):
-                money, entry_ids = _count_money_records(self.connection), set(store._own_entry_ids)
+                money = _count_money_records(self.connection)
+                entry_ids = set(store._own_entry_ids)
                 outcomes = {role: self._run(work, role) for role in (*(() if position else refused), doer)}
                 if step == "do" and set(outcomes.values()) == {"impossible"}:
                     return False  # the call used up one of its arguments, such as a generator
@@ -170,7 +177,8 @@ class _Trials:
         return True
 
     def _run(self, work: Callable[[], object], role: Role) -> str:
-        self.app.store.role, self.app.store.is_user_unknown = role, False
+        self.app.store.role = role
+        self.app.store.is_user_unknown = False
         version = self.connection.execute("PRAGMA data_version").fetchall()
         try:
             work()
@@ -185,7 +193,8 @@ class _Trials:
 @pytest.fixture(scope="session", autouse=True)
 def _try_actions_under_every_role(_workstations_folder: Path) -> Iterator[None]:
     with tempfile.TemporaryDirectory(dir=_workstations_folder) as folder, pytest.MonkeyPatch.context() as patch:
-        trials, get_service = _Trials(Path(folder)), Application.service
+        trials = _Trials(Path(folder))
+        get_service = Application.service
 
         def observe(write: Callable[..., Any]) -> Callable[..., Any]:
             def observed(store: Store, message: str, **values: object) -> Any:

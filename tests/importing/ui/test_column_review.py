@@ -64,6 +64,7 @@ def test_list_of_meanings_shows_its_last_choice_whole(review: ColumnReview) -> N
     (chooser,) = review.questions.choosers.values()
     chooser.showPopup()
     view = chooser.view()
-    last, visible = view.visualRect(view.model().index(chooser.count() - 1, 0)), view.viewport().rect()
+    last = view.visualRect(view.model().index(chooser.count() - 1, 0))
+    visible = view.viewport().rect()
     chooser.hidePopup()
     assert last.bottom() <= visible.bottom()

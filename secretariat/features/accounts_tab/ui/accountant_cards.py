@@ -87,7 +87,8 @@ class ClosingIssuesCard(CardPanel):
 
     def __init__(self) -> None:
         super().__init__(margins=_MARGINS, spacing=10)
-        self.title, self.note = label("", "sub"), _build_wrapped_label("", "small")
+        self.title = label("", "sub")
+        self.note = _build_wrapped_label("", "small")
         self._lines = column(spacing=10)
         self._displayed_state: object = None
         self.add(self.title, self._lines, self.note)
@@ -139,21 +140,21 @@ class ExportDocumentRow(QWidget):
         super().__init__()
         self.tick = QCheckBox()
         self.tick.setChecked(True)
-        self.title, self.detail = ElidedLabel("", "medium"), ElidedLabel("", "small")
+        self.title = ElidedLabel("", "medium")
+        self.detail = ElidedLabel("", "small")
         self.complete = button(
             _("Give the SIRET"), "link", compact=True, on=self.siren_requested.emit, needs=Permission.COMMON
         )
-        self.kind, self.amount = Pill(small=True), with_accessible_name(_build_amount_label(), "", min_width=104)
+        self.kind = Pill(small=True)
+        self.amount = with_accessible_name(_build_amount_label(), "", min_width=104)
         self.preview_button = icon_button("file", _("Look at it"), compact=True, on=self.preview_requested.emit)
         text_column = column(self.title, self.detail, spacing=0)
         self.setLayout(row(self.tick, (text_column, 1), self.complete, self.kind, self.amount, self.preview_button))
 
     def show_table(self, accounts: PeriodAccounts, piece: AccountingDocumentKind, table: AccountingTable) -> None:
         """Show a document's summary, noting when a missing SIREN turns the FEC into a workbook."""
-        kind, detail = (
-            {".txt": "FEC", ".pdf": "PDF"}.get(get_export_extension(accounts, piece, table), "Excel"),
-            table.detail,
-        )
+        kind = {".txt": "FEC", ".pdf": "PDF"}.get(get_export_extension(accounts, piece, table), "Excel")
+        detail = table.detail
         lacks_siren = piece is AccountingDocumentKind.JOURNAL and accounts.wants_fec and not accounts.has_fec
         if lacks_siren or kind == "FEC":
             first = (
@@ -176,7 +177,8 @@ class ExportDocumentsCard(CardPanel):
 
     def __init__(self, on_export: Callable[[], object]) -> None:
         super().__init__(margins=_MARGINS, spacing=10)
-        self.text, self.pill = _build_wrapped_label("", "small"), Pill()
+        self.text = _build_wrapped_label("", "small")
+        self.pill = Pill()
         tip = shortcut_hint(_("Create the file"), "Ctrl+E")
         self.export_button = button(_("Create the file"), "primary", icon="download", on=on_export, tip=tip)
         self.choose = button(_("See the documents"), "link", compact=True, on=self.show_documents)
@@ -229,7 +231,8 @@ class PeriodLockCard(CardPanel):
 
     def __init__(self, on_lock: Callable[[], object]) -> None:
         super().__init__(margins=_MARGINS, spacing=10)
-        self.pill, self.text = Pill(), _build_wrapped_label("", "small")
+        self.pill = Pill()
+        self.text = _build_wrapped_label("", "small")
         self.lock = button("", icon="lock", on=on_lock, needs=Permission.MONEY)
         self.add(
             row(ThemedIcon("lock"), label(pgettext("books", "Lock"), "sub"), None, self.pill),
@@ -239,7 +242,9 @@ class PeriodLockCard(CardPanel):
 
     def show_accounts(self, accounts: PeriodAccounts) -> None:
         """Show whether the period is locked, and enable locking once it is over."""
-        last_on, locking, until = accounts.span.last_on, accounts.locking, accounts.locked_until
+        last_on = accounts.span.last_on
+        locking = accounts.locking
+        until = accounts.locked_until
         first = format_lock_status(accounts) if locking else ""
         if not locking and until is not None and until >= accounts.span.first_on:
             first = _("The accounts are already locked until {date}.", date=format_short_date(until))

@@ -99,7 +99,9 @@ class PeriodField(ComboField):
 
     def ask_date_range(self) -> None:
         """Ask for a first and a last date, then emit ``chosen`` with that period."""
-        form, today, entered_spans = FormWidget(), self._page.context.today, list[AccountingPeriod]()
+        form = FormWidget()
+        today = self._page.context.today
+        entered_spans = list[AccountingPeriod]()
         form.add("first_on", _("First day"), DateEdit(DateTense.PAST, today=today), 6, required=True)
         form.add("last_on", _("Last day"), DateEdit(DateTense.PAST, today=today), 6, required=True)
         FormDialog(
@@ -122,7 +124,8 @@ def _format_years(span: AccountingPeriod) -> str:
 @needs(Permission.MONEY)
 def open_unlock_dialog(page: Page, accounts: PeriodAccounts) -> None:
     """Ask for a reason, then unlock the displayed period and all later ones."""
-    form, first_on = FormWidget(), accounts.span.first_on
+    form = FormWidget()
+    first_on = accounts.span.first_on
     form.add_text("reason", pgettext("dues", "Reason"), required=True)
     FormDialog(
         page,
@@ -176,7 +179,8 @@ class AccountingExportView(Page):
         self.header.add_filters(self.period)
         self.header.add_note(self.dates)
         self.header.add_actions(self.more)
-        self.gaps, self.pieces = ClosingIssuesCard(), ExportDocumentsCard(self.export_rows)
+        self.gaps = ClosingIssuesCard()
+        self.pieces = ExportDocumentsCard(self.export_rows)
         self.locking = PeriodLockCard(self.lock_period)
         self._body = Panel("window", margins=(16, 12, 16, 12))
         self._body.add(column(self.gaps, self.pieces, self.locking, spacing=12), None)
@@ -283,7 +287,9 @@ class AccountingExportView(Page):
 
     def _prepare_mail(self, accounts: PeriodAccounts, archive: Path) -> None:
         """Open a draft in the mail program with the archive attached and no recipient."""
-        context, name, period = self.context, accounts.association.name, format_accounting_period(accounts.span)
+        context = self.context
+        name = accounts.association.name
+        period = format_accounting_period(accounts.span)
 
         def write(_progress: Progress) -> Path:
             try:
@@ -307,7 +313,9 @@ class AccountingExportView(Page):
 
     def preview_document(self, piece: AccountingDocumentKind) -> None:
         """Show a print preview of one document of the export, whatever its format in the archive."""
-        accounts, table, association = self.accounts, self._tables[piece], self.context.opened.association
+        accounts = self.accounts
+        table = self._tables[piece]
+        association = self.context.opened.association
         assert accounts is not None
 
         def write(target: Path, progress: Progress) -> int:
@@ -333,7 +341,8 @@ class AccountingExportView(Page):
 
     def build_more_menu(self) -> QMenu:
         """Build the menu of rare actions: unlock, edit account numbers, save an earlier export again."""
-        menu, accounts = PlainMenu(self), self.accounts
+        menu = PlainMenu(self)
+        accounts = self.accounts
         if accounts is not None:
             is_locked = accounts.locked_until is not None and accounts.locked_until >= accounts.span.first_on
             unlock = menu.addAction(_("Unlock…"), partial(open_unlock_dialog, self, accounts))

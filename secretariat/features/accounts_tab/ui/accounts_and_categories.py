@@ -92,7 +92,8 @@ class AccountsList(BookList[AccountRow]):
     def summarize(self, row: AccountRow) -> RecordSummary:
         sections = {pgettext("account", "Balance"): self.format_amount(row.balance)}
         if row.opened_on is not None:
-            amount, day = self.format_amount(row.opening_balance), format_short_date(row.opened_on)
+            amount = self.format_amount(row.opening_balance)
+            day = format_short_date(row.opened_on)
             sections[_("Opening balance")] = _("{amount} on {date}", amount=amount, date=day)
         return RecordSummary(row.name, [self._describe(row)], sections)
 

@@ -62,7 +62,8 @@ from secretariat.ui.widgets.layout_containers import CardPanel, ScrollColumn
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-_AMOUNT_WIDTH, _SIDE_BY_SIDE_WIDTH = 118, 1200
+_AMOUNT_WIDTH = 118
+_SIDE_BY_SIDE_WIDTH = 1200
 CellPosition = tuple[int, int, int]  # table, line, column
 
 
@@ -71,7 +72,9 @@ class BudgetEdit(MoneyEdit):
 
     def __init__(self, context: UiContext, save: Callable[[Decimal | None], object]) -> None:
         super().__init__()
-        self._context, self._save, self._saved = context, save, self.value()
+        self._context = context
+        self._save = save
+        self._saved = self.value()
         self.setAlignment(Qt.AlignmentFlag.AlignRight)
         self.setFixedWidth(theme.current().px(_AMOUNT_WIDTH))
         self.editingFinished.connect(self.commit)
@@ -92,7 +95,8 @@ class BudgetEdit(MoneyEdit):
             return
         set_prop(self, state="")
         if amount != self._saved:
-            former, self._saved = self._saved, amount
+            former = self._saved
+            self._saved = amount
 
             def on_refused(error: UserError) -> None:
                 self._saved = former
@@ -114,7 +118,9 @@ class ReportTablesCard(CardPanel):
 
     def __init__(self, context: UiContext) -> None:
         super().__init__(spacing=4)
-        self._context, self._tables, self._shape = context, list[ReportTable](), list[object]()
+        self._context = context
+        self._tables = list[ReportTable]()
+        self._shape = list[object]()
         self._body = QWidget()
         self.add(self._body)
         self.cells: dict[CellPosition, QPushButton | QLabel | BudgetEdit] = {}
@@ -142,12 +148,15 @@ class ReportTablesCard(CardPanel):
                 widget.setVisible(bool(text))
 
     def _build_grid(self) -> None:
-        grid, self.cells, self._labels = QGridLayout(), {}, {}
+        grid = QGridLayout()
+        self.cells = {}
+        self._labels = {}
         grid.setContentsMargins(0, 0, 0, 0)
         grid.setHorizontalSpacing(8)
         grid.setVerticalSpacing(2)
         grid.setColumnStretch(0, 1)
-        width, right = max(len(table.headers) for table in self._tables), Qt.AlignmentFlag.AlignRight
+        width = max(len(table.headers) for table in self._tables)
+        right = Qt.AlignmentFlag.AlignRight
         for table_index, table in enumerate(self._tables):
             first_column = 1 + width - len(table.headers)
             if table_index:
@@ -166,7 +175,8 @@ class ReportTablesCard(CardPanel):
                     position = (table_index, line_index, index)
                     self.cells[position] = self._build_cell(position, cell, is_total=line.is_total)
                     grid.addWidget(self.cells[position], top, first_column + index, right)
-        former, self._body = self._body, wrap_layout(grid)
+        former = self._body
+        self._body = wrap_layout(grid)
         self.content.removeWidget(former)
         former.hide()
         former.deleteLater()
@@ -198,7 +208,8 @@ class ReportTablesCard(CardPanel):
         return f"{table.lines[position[1]].label} · {table.headers[position[2]]}"
 
     def _open(self, position: CellPosition) -> None:
-        chosen, table = self._get_cell(position).filter, self._tables[position[0]]
+        chosen = self._get_cell(position).filter
+        table = self._tables[position[0]]
         if isinstance(chosen, ReceivableFilter):
             self._context.go_to(ReceivablesRoute(chosen, self._format_name(position)))
         elif chosen is not None:
@@ -248,7 +259,8 @@ class FinancialReportPage(Page):
         self.comment_button = button("", "link", icon="edit", on=self.edit_comment, compact=True)
         self.attach_button = button("", "primary", icon="link", on=self.attach_to_assembly)
         self.all_button = button(_("Show all categories"), "link", on=self.show_all_categories, compact=True)
-        self.results, self.balances = ReportTablesCard(context), ReportTablesCard(context)
+        self.results = ReportTablesCard(context)
+        self.balances = ReportTablesCard(context)
         self.results.add(row(self.all_button, None), None)
         self.balances.add(12, self.basis_text, 12, self.comment, row(self.comment_button, None), None)
         self.header = PageHeader(_("Financial report"), export=self.export_rows)
@@ -294,7 +306,8 @@ class FinancialReportPage(Page):
         self.show_year(self.years.value())
 
     def _show(self, detail: FinancialReportDetail) -> None:
-        report, assembly = detail.report, detail.assembly
+        report = detail.report
+        assembly = detail.assembly
         if self.detail is None or self.detail.report.year != report.year:
             self._shown_ids.clear()
         elif isinstance(self.focusWidget(), BudgetEdit):
@@ -344,7 +357,8 @@ class FinancialReportPage(Page):
         """Add the PDF to the documents of the coming assembly; once it is there, open that assembly."""
         if self.detail is None or (assembly := self.detail.assembly) is None:
             return
-        context, report = self.context, self.detail.report
+        context = self.context
+        report = self.detail.report
         if assembly.is_up_to_date:
             context.go_to(MeetingRoute(assembly.id))
             return
@@ -406,7 +420,8 @@ class FinancialReportPage(Page):
         )
 
     def _save_workbook(self, report: FinancialReport) -> None:
-        context, name = self.context, f"{format_report_title(report)}.xlsx"
+        context = self.context
+        name = f"{format_report_title(report)}.xlsx"
         if (target := context.ask_save(self, _("Save as"), name, [(_("Excel workbook"), "*.xlsx")])) is not None:
             service = context.opened.ledger
             write_file(

@@ -155,9 +155,11 @@ class ReceivablesList(BookList[ReceivableRow]):
         def show_form(setting: FormSetting) -> None:
             form = ReceivableForm(setting, kind, edited)
             if kind is CategoryKind.INCOME:
-                title, hint = _("Amount to receive"), _("For example a sale, a room let or a sponsor’s promise.")
+                title = _("Amount to receive")
+                hint = _("For example a sale, a room let or a sponsor’s promise.")
             else:
-                title, hint = _("Amount to pay"), _("For example a supplier’s bill or a volunteer’s expense claim.")
+                title = _("Amount to pay")
+                hint = _("For example a supplier’s bill or a volunteer’s expense claim.")
             ledger = self.context.opened.ledger
             path: Path | None = None
 

@@ -80,7 +80,8 @@ class BookForm(FormWidget):
     """Provide the fields that the forms of the book share; ``update_fields`` shows those that the input calls for."""
 
     def prepare(self, setting: FormSetting) -> None:
-        self.setting, self.book = setting, setting.book
+        self.setting = setting
+        self.book = setting.book
         self._pickers: list[CategoryComboBox] = []
         self.changed.connect(self._on_changed)
 
@@ -197,7 +198,8 @@ class TransactionForm(BookForm):
     ) -> None:
         super().__init__(setting.page.context, f"{kind}:{settled.id}" if settled else kind, edited)
         self.prepare(setting)
-        self._edited, self._sign = edited, 1 if kind is CategoryKind.INCOME else -1
+        self._edited = edited
+        self._sign = 1 if kind is CategoryKind.INCOME else -1
         splits = edited.splits if edited else ()
         self._parts = [split for split in splits if split.receivable_id is None and split.account_id is None]
         others = [split for split in splits if split not in self._parts]
@@ -239,7 +241,8 @@ class TransactionForm(BookForm):
         return reopened
 
     def _add_main_fields(self, kind: CategoryKind, settled: ReceivableRow | None) -> None:
-        edited, defaults = self._edited, self.setting.defaults
+        edited = self._edited
+        defaults = self.setting.defaults
         self._person_source = source = edited or settled
         description = source.description if source and source.description != source.name else ""
         self.add_date(
@@ -317,7 +320,8 @@ class TransactionForm(BookForm):
         self._is_expanded |= any(key in draft for key in self._optional_keys)
         for count, keys in enumerate(self._extra_keys, start=1):
             if any(key in draft for key in keys):
-                self._extra_count, self._is_expanded = max(self._extra_count, count), True
+                self._extra_count = max(self._extra_count, count)
+                self._is_expanded = True
         super().restore_draft(draft)
 
     def _list_offers(self, owed: Sequence[ReceivableRow]) -> list[tuple[int | None, str]]:
@@ -358,7 +362,8 @@ class TransactionForm(BookForm):
         offers = self._find_offers()
         self._offers.set_options(self._list_offers(offers))
         self.show_field("receivable_id", bool(offers))
-        is_settling, rest = self._offers.value() is not None, self._compute_amounts()[1]
+        is_settling = self._offers.value() is not None
+        rest = self._compute_amounts()[1]
         if offers and not is_settling:
             amount = format_money(abs(sum((owed.balance for owed in offers), ZERO)), self.book.currency)
             message = _("{amount} are still owed. If this is the payment, choose it in the list.", amount=amount)
@@ -416,7 +421,8 @@ class TransactionForm(BookForm):
         party_id = self.party_id
         payer = self.other_name
         if (owed := self._owed.get(self._offers.value())) is not None and not (party_id or payer):
-            party_id, payer = owed.party_id, "" if owed.party_id else owed.name
+            party_id = owed.party_id
+            payer = "" if owed.party_id else owed.name
         is_same_account = edited is not None and edited.account_id == self.value("account_id")
         method = _METHODS.get(self._get_account_kind() or AccountKind.BANK, PaymentMethod.UNKNOWN)
         method = edited.method if edited and is_same_account else method
@@ -463,10 +469,13 @@ class TransferForm(BookForm):
         self.add_text("description", pgettext("book", "Label"), edited.description if edited else "")
 
     def build_command(self) -> SaveTransaction:
-        edited, own_id, other_id = self._edited, self.value("source_id"), self.value("account_id")
+        edited = self._edited
+        own_id = self.value("source_id")
+        other_id = self.value("account_id")
         amount = -self.value("amount")
         if edited is not None and edited.amount > 0:  # it stays on the account whose statement confirmed it
-            own_id, other_id, amount = other_id, own_id, -amount
+            own_id, other_id = other_id, own_id
+            amount = -amount
         command = SaveTransaction(
             id=self.record_id,
             version=self.version,

@@ -64,7 +64,8 @@ class TransactionsList(BookList[BookLine]):
     def __init__(self, host: BookHost) -> None:
         self._ticks: dict[int, tuple[TransactionRow, bool]] = {}  # by id, each row whose tick is being saved
         super().__init__(host)
-        self._filter_title, self._is_started = "", False
+        self._filter_title = ""
+        self._is_started = False
         self._listing = BookListing(lines=(), cleared_balance=None)
         self.last_date: date | None = None
         names = {"year": _("All years"), "by_account": _("Account"), "by_category": _("Category"), "other": _("Filter")}
@@ -104,7 +105,9 @@ class TransactionsList(BookList[BookLine]):
 
     def set_filter(self, chosen: TransactionFilter, title: str = "") -> None:
         """Show the transactions that match; ``title`` names the part of the filter that has no chip of its own."""
-        self.filter, self._filter_title, self._ticks = chosen, title, {}
+        self.filter = chosen
+        self._filter_title = title
+        self._ticks = {}
         self._is_started = True
         self.live.set_query(lambda _app: self.service.listing(chosen), self._show_listing)
 
@@ -125,7 +128,8 @@ class TransactionsList(BookList[BookLine]):
         def build_item(text: str, **fields: object) -> MenuItem:
             return text, partial(self.narrow, **fields), True
 
-        book, groups = self.host.book, list[list[MenuItem]]()
+        book = self.host.book
+        groups = list[list[MenuItem]]()
         if key == "year":
             today = self.context.today()
             years = list_years_since(book.first_on or today, self.get_year(today))
@@ -144,7 +148,9 @@ class TransactionsList(BookList[BookLine]):
 
     def _describe_filter(self) -> tuple[str, str, str, str]:
         """Name the chosen period, account and category, and the rest of the filter; empty where there is none."""
-        chosen, book, period = self.filter, self.host.book, ""
+        chosen = self.filter
+        book = self.host.book
+        period = ""
         if chosen.first_on and (year := self.get_year(chosen.first_on)) == (chosen.first_on, chosen.last_on):
             period = self._format_year(year)
         elif chosen.first_on or chosen.last_on:
@@ -167,7 +173,8 @@ class TransactionsList(BookList[BookLine]):
     def _show_listing(self, listing: BookListing) -> None:
         self._listing = listing
         for line in listing.lines:
-            tick, row = self._ticks.get(line.id), line.transaction
+            tick = self._ticks.get(line.id)
+            row = line.transaction
             if tick and (tick[0] != row or tick[1] == row.is_cleared):
                 del self._ticks[line.id]
         for key, text in zip((*_CLEARED_BY_CHIP, "other"), self._describe_filter(), strict=True):
@@ -235,7 +242,8 @@ class TransactionsList(BookList[BookLine]):
         return row.destinations
 
     def format_footer(self, rows: Sequence[BookLine]) -> str:
-        income, expenses = sum((line.income for line in rows), ZERO), sum((line.expense for line in rows), ZERO)
+        income = sum((line.income for line in rows), ZERO)
+        expenses = sum((line.expense for line in rows), ZERO)
         amounts = {"income": self.format_amount(income), "expenses": self.format_amount(expenses)}
         count = ngettext("{count} line", "{count} lines", len(rows))
         if self.filter.figure is BookFigure.BALANCE:

@@ -72,8 +72,10 @@ class TransactionsPage(Page):
         self.choices = BookChoices(payers=(), events=())
         self._shown_accounts: list[AccountRow] = []
         self._has_route_filter = self._was_left = False
-        self.transactions, self.receivables = TransactionsList(self), ReceivablesList(self)
-        self.accounts, self.categories = AccountsList(self), FinanceCategoriesList(self)
+        self.transactions = TransactionsList(self)
+        self.receivables = ReceivablesList(self)
+        self.accounts = AccountsList(self)
+        self.categories = FinanceCategoriesList(self)
         self._lists: dict[str, BookList[Any]] = {
             "transactions": self.transactions,
             "receivables": self.receivables,
@@ -131,7 +133,8 @@ class TransactionsPage(Page):
             "accounts": [self._build_button(_("Add an account"), self.accounts.new_record)],
             "categories": [self._build_button(_("Add a category"), self.categories.new_record)],
         }
-        self.notes_strip, self.opening_strip = ResultStrip("warn"), ResultStrip("info")
+        self.notes_strip = ResultStrip("warn")
+        self.opening_strip = ResultStrip("info")
         self.notes_strip.add_action(button(_("Read"), compact=True, on=self.show_conversion_notes))
         self.opening_button = button(_("Enter the opening balances"), compact=True, on=self.ask_opening_balances)
         self.opening_strip.add_action(self.opening_button)
@@ -212,7 +215,8 @@ class TransactionsPage(Page):
 
     def _show_account(self, account_id: int) -> None:
         self.choice.choose("transactions")
-        chosen, self._has_route_filter = self.transactions.filter, False
+        chosen = self.transactions.filter
+        self._has_route_filter = False
         self.transactions.set_filter(
             TransactionFilter(first_on=chosen.first_on, last_on=chosen.last_on, account_id=account_id)
         )

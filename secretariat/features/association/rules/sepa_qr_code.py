@@ -7,7 +7,10 @@ from decimal import Decimal
 from secretariat.core.text_normalization import collapse_spaces
 
 _MAX_AMOUNT = Decimal("999999999.99")
-_MAX_NAME, _MAX_TEXT, _MAX_PAYLOAD = 70, 140, 331  # characters, characters, bytes
+# characters, characters, bytes
+_MAX_NAME = 70
+_MAX_TEXT = 140
+_MAX_PAYLOAD = 331
 
 
 def build_sepa_qr_payload(*, holder: str, iban: str, amount: Decimal, text: str) -> str:
@@ -15,7 +18,8 @@ def build_sepa_qr_payload(*, holder: str, iban: str, amount: Decimal, text: str)
 
     ``holder`` must be the exact account name, because the payer's bank verifies it.
     """
-    holder, text = collapse_spaces(holder), collapse_spaces(text)
+    holder = collapse_spaces(holder)
+    text = collapse_spaces(text)
     lines = ("BCD", "002", "1", "SCT", "", holder, iban.replace(" ", ""), f"EUR{amount:.2f}", "", "", text)
     code = "\n".join(lines).rstrip("\n")
     is_allowed = (

@@ -262,7 +262,8 @@ class Statutes:
         plain: dict[str, Any] = {
             statute_field.name: getattr(self, statute_field.name) for statute_field in fields(self)
         }
-        plain["articles"], plain["unsaid"] = dict(self.articles), sorted(self.unsaid)
+        plain["articles"] = dict(self.articles)
+        plain["unsaid"] = sorted(self.unsaid)
         return {
             name: str(value) if isinstance(value, (enum.StrEnum, Fraction)) else value for name, value in plain.items()
         }

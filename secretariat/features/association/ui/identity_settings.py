@@ -227,7 +227,8 @@ class IdentitySection(FormSection):
         )(text)
 
     def _check_phone(self, text: Any) -> tuple[str, str] | None:
-        territory, postcode = self.territory.value().value, str(self.form.value("postcode"))
+        territory = self.territory.value().value
+        postcode = str(self.form.value("postcode"))
         return make_field_validator(
             lambda typed: check_phone(typed, territory, postcode), locale_formatting.format_phone
         )(text)

@@ -40,7 +40,8 @@ class ImageField(QWidget):
 
     def __init__(self, context: UiContext, title: str, size: QSize) -> None:
         super().__init__()
-        self._context, self._title = context, title
+        self._context = context
+        self._title = title
         self.preview = ImagePreview(title, size)
         self.choose_button = button(_("Choose…"), icon="upload", on=self._choose, compact=True)
         self.remove_button = button(_("Remove"), "quiet", icon="trash", on=lambda: self.chosen.emit(None), compact=True)

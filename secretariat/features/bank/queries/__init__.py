@@ -36,7 +36,8 @@ def load_bank_accounts(session: Session, *, with_unused: bool = False) -> tuple[
     }
     rows = []
     for account in session.scalars(select(Account).where(is_listed).order_by(Account.id)):
-        (count, last_on), closed = lines.get(account.id, (0, None)), latest.get(account.id)
+        count, last_on = lines.get(account.id, (0, None))
+        closed = latest.get(account.id)
         rows.append(
             copy_fields(
                 BankAccountRow,

@@ -125,7 +125,8 @@ def load_matching_context(session: Session, since: date, today: date | None = No
         since: Date of the oldest bank line; transactions are loaded from ``MAX_GAP_DAYS`` days earlier.
         today: If given, also include the dues of the members whom a payment would enrol.
     """
-    early, open_on = since - timedelta(days=MAX_GAP_DAYS), load_first_unlocked_date(session)
+    early = since - timedelta(days=MAX_GAP_DAYS)
+    open_on = load_first_unlocked_date(session)
     slips = select(
         DepositSlip.id, DepositSlip.number, DepositSlip.paid_on, DepositSlip.amount, DepositSlip.cheque_count
     ).where(DepositSlip.booked_on >= early, is_unmatched())
@@ -219,7 +220,8 @@ def _iter_members(session: Session, since: date) -> Iterator[MatchableMember]:
     query = query.where(is_member | has_money | is_guardian, Party.id.not_in(select_absorbed_ids())).order_by(Party.id)
     for id_, name, short_name, parent_id, has_membership, *identifiers in session.execute(query):
         known_by = (*identifiers, *emails[id_], *former.emails.get(id_, ()))
-        names, former_names = tuple(people[id_]), former.names.get(id_, ())
+        names = tuple(people[id_])
+        former_names = former.names.get(id_, ())
         child_ids = tuple(children.get(id_, ()))
         yield MatchableMember(
             id_, name, short_name, parent_id, names, known_by, bool(has_membership), former_names, child_ids
@@ -270,7 +272,8 @@ def _iter_receivables(
 def _iter_dues(
     session: Session, covers: Mapping[int, list[int]], invoices: Mapping[int, str], today: date
 ) -> Iterator[MatchableDue]:
-    instalment_plans, ledger = load_instalment_plans(session, LATEST), DuesBalanceSql()
+    instalment_plans = load_instalment_plans(session, LATEST)
+    ledger = DuesBalanceSql()
     query = ledger.select_dues(
         Due.id,
         Due.party_id,
@@ -367,7 +370,8 @@ def _iter_typed_transactions(
     conditions = ((Transaction.kind == TransactionKind.OTHER) | is_refund, Transaction.booked_on >= since)
     confirmed = select(BankMatch.transaction_id, BankLine.account_id).join(BankLine).join(Transaction)
     seen = {(id_, account_id) for id_, account_id in session.execute(confirmed.where(*conditions))}
-    is_transfer, default_id = Split.account_id.is_not(None), load_default_account_id(session)
+    is_transfer = Split.account_id.is_not(None)
+    default_id = load_default_account_id(session)
     query = select_splits(Transaction, Split, Party.name, Receivable.finance_category_id, Receivable.description)
     query = query.outerjoin(Party, Party.id == Transaction.party_id)
     query = query.outerjoin(Receivable, Receivable.id == Split.receivable_id)
@@ -424,6 +428,7 @@ def _iter_past_matches(
         Split.amount == BankLine.amount, Split.receivable_id.is_(None), Transaction.kind.in_(_CLASSED_KINDS)
     )
     for *line, category_id, account_id, label in session.execute(classed):
-        movement, counterpart = BankMovement(*line), categories.get(category_id) or accounts.get(account_id)
+        movement = BankMovement(*line)
+        counterpart = categories.get(category_id) or accounts.get(account_id)
         if counterpart and counterpart.account_kind is not AccountKind.CHEQUES:
             yield PastMatch(movement, (), counterpart, "" if label == movement.text else label)

@@ -72,7 +72,8 @@ def load_unmatched_lines(session: Session, today: date | None = None) -> tuple[R
 def _load_proposals(session: Session, today: date | None) -> tuple[tuple[ReconciliationLineRow, ...], MatchingContext]:
     if not (rows := _load_match_rows(session, build_unmatched_filter())):
         return (), MatchingContext()
-    own_currency, context = load_currency(session).code, load_matching_context(session, rows[0].line.booked_on, today)
+    own_currency = load_currency(session).code
+    context = load_matching_context(session, rows[0].line.booked_on, today)
     proposals = propose_matches((row.line for row in rows if row.currency == own_currency), context)
     return tuple(replace(row, proposals=proposals.get(row.id, ())) for row in rows), context
 
@@ -124,7 +125,8 @@ def load_member_proposals(session: Session, today: date, line_id: int, party_id:
 def _load_match_rows(
     session: Session, *conditions: ColumnElement[bool], limit: int | None = _MAX_UNMATCHED_LINES
 ) -> list[ReconciliationLineRow]:
-    own_currency, open_on = load_currency(session).code, load_first_unlocked_date(session)
+    own_currency = load_currency(session).code
+    open_on = load_first_unlocked_date(session)
     result = session.execute(select_bank_movements(Account.currency).where(*conditions).limit(limit))
     lines = ((BankMovement(*line), currency) for *line, currency in result)
     return [
@@ -154,7 +156,9 @@ def load_matched_lines(session: Session, *conditions: ColumnElement[bool]) -> tu
     parts = select(Split, Receivable).outerjoin(Receivable, Receivable.id == Split.receivable_id)
     for split, receivable in session.execute(parts.where(Split.transaction_id.in_(matched_ids)).order_by(Split.id)):
         splits[split.transaction_id].append((split, receivable))
-    counterparts, open_on, rows = load_counterparts(session), load_first_unlocked_date(session), []
+    counterparts = load_counterparts(session)
+    open_on = load_first_unlocked_date(session)
+    rows = []
     for row in _load_match_rows(session, ~build_unmatched_filter(), *conditions, limit=None):
         last = matches[row.id][-1][0]
         shares = [
@@ -222,9 +226,11 @@ def _iter_shares(
 def load_bank_detail(session: Session, today: date) -> BankOverview:
     """Load the data of the bank page: each account with its statements, lines and issues."""
     rows, context = _load_proposals(session, today)
-    findings, own_currency = tuple(iter_statement_issues(session)), load_currency(session).code
+    findings = tuple(iter_statement_issues(session))
+    own_currency = load_currency(session).code
     counted = select(BankLine.account_id, func.count()).where(build_unmatched_filter()).group_by(BankLine.account_id)
-    counts, details = dict(session.execute(counted).all()), []
+    counts = dict(session.execute(counted).all())
+    details = []
     ignored = BankLine.id.in_(select(BankMatch.line_id).where(BankMatch.transaction_id.is_(None)).correlate(None))
     reconciliations = load_reconciliations(session)
     for account in load_bank_accounts(session):

@@ -100,7 +100,8 @@ class StatementColumnDetector:
         dated = [
             position for position, cells in enumerate(filled) if is_date_cell(cells[first_day]) and _has_amount(cells)
         ]
-        self._rows, self._lines = [rows[position] for position in dated], [filled[position] for position in dated]
+        self._rows = [rows[position] for position in dated]
+        self._lines = [filled[position] for position in dated]
         self._sample = (self._lines or filled)[:SAMPLE_ROW_COUNT]
         self._headers = _find_headers(filled, first_day, self._lines[0]) if self._lines else ()
         self._titles = self._headers or ("",) * width
@@ -145,7 +146,8 @@ class StatementColumnDetector:
         """
         if not self._lines:
             raise UnreadableFileError(_NO_STATEMENT)
-        self._answers, self._is_pointed = answers, "columns" in answers
+        self._answers = answers
+        self._is_pointed = "columns" in answers
         if self._is_pointed:
             self._keys = self._read_pointed(answers)
         elif set(map(normalize_header, self._headers)) >= bank_keywords.LEDGER:
@@ -160,7 +162,9 @@ class StatementColumnDetector:
         ]
         self._lines = transactions or self._lines
         self._columns = _transpose_filled(self._lines)
-        day, sign, numbers = self._keys.index("day"), None, list(self._iter_numeric_columns())
+        day = self._keys.index("day")
+        sign = None
+        numbers = list(self._iter_numeric_columns())
         if sale := detect_order_columns(self._words, self._lines):
             extra_positions = {column.position for column in (*sale.options, *sale.codes)}
             numbers = [column for column in numbers if column.position not in extra_positions]
@@ -460,10 +464,8 @@ class StatementColumnDetector:
         if answer in ("in", "out"):
             return answer
         description = self._describe_column(position)
-        came, spent = (
-            _("{column}: money received", column=description),
-            _("{column}: money spent", column=description),
-        )
+        came = _("{column}: money received", column=description)
+        spent = _("{column}: money spent", column=description)
         raise AmbiguousStatementError(StatementQuestion("sign", (("in", came), ("out", spent))))
 
     # Other columns

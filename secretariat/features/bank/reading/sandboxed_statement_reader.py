@@ -85,7 +85,8 @@ class _AnswerRequiredError(Exception):
 
     def __init__(self, layout: str, question: Any) -> None:
         super().__init__(layout)
-        self.layout, self.question = layout, question
+        self.layout = layout
+        self.question = question
 
 
 def _build_reader(
@@ -208,7 +209,8 @@ class _SectionCollector:
             if is_first or self._newest_first:
                 section.opening = line.balance - line.amount
             if is_first or not self._newest_first:
-                section.closing, section.closing_on = line.balance, line.booked_on
+                section.closing = line.balance
+                section.closing_on = line.booked_on
         section.count += 1
         section.total += line.amount
         section.first_on = min(section.first_on or line.booked_on, line.booked_on)
@@ -219,7 +221,8 @@ def _apply_end(section: StatementSection, ended: StatementEnd) -> None:
     """Apply the bank's stated balances, which override those derived from the lines."""
     section.number = section.number or ended.number
     if ended.closing is not None:
-        section.closing, section.closing_on = ended.closing, ended.closing_on
+        section.closing = ended.closing
+        section.closing_on = ended.closing_on
     if ended.opening is not None:
         section.opening = ended.opening
     if ended.first_on and ended.last_on:

@@ -39,15 +39,21 @@ _OPENING = re.compile(r"\b(?:debut|initial|ouverture|opening|precedent|ancien|an
 def parse_statement_rows(rows: Iterable[Row], columns: StatementColumns) -> Iterator[StatementEvent]:
     """Yield the statement events of a table; rows around the transactions give account and balances."""
     above: list[Row] = []
-    number, is_begun, is_again = "", False, False
-    is_above, row_filter = bool(columns.headers), columns.row_filter
+    number = ""
+    is_begun = False
+    is_again = False
+    is_above = bool(columns.headers)
+    row_filter = columns.row_filter
     day: date | None = None
     for row in rows:
         if columns.headers and row.cells == columns.headers[: len(row.cells)]:
-            is_again, is_begun, is_above = is_again or is_begun, False, False
+            is_again = is_again or is_begun
+            is_begun = False
+            is_above = False
             continue
         if row.line == row_filter.repeat_line:
-            is_again, is_begun = True, False
+            is_again = True
+            is_begun = False
         event = None if is_above or row_filter.is_balance(row) else _parse_row(row, columns)
         if event is None:
             above = [*above[-_MAX_CONTEXT_ROWS:], row]
@@ -62,7 +68,9 @@ def parse_statement_rows(rows: Iterable[Row], columns: StatementColumns) -> Iter
                 is_again=is_again,
             )
             yield summary.balances
-            above, number, is_begun = [], row_account, True
+            above = []
+            number = row_account
+            is_begun = True
         if isinstance(event, ParsedTransaction) and columns.fee and (fee := columns.fee.read(row.cells)):
             yield from _split_off_fee(
                 event, fee, columns.headers[columns.fee.position], newest_first=columns.newest_first
@@ -161,10 +169,8 @@ def _parse_summary(
     for row in rows:
         cells = row.cells
         if columns.row_filter.is_balance(row):
-            day, amount = (
-                parse_date_cell(get_cell(cells, columns.day), columns.order),
-                sum_amount_columns(columns.moves, cells),
-            )
+            day = parse_date_cell(get_cell(cells, columns.day), columns.order)
+            amount = sum_amount_columns(columns.moves, cells)
             summary.number = find_account_number(cells) or summary.number
             if day < nearest_date if day and nearest_date and day != nearest_date else is_above != columns.newest_first:
                 summary.balances = summary.balances._replace(opening=amount)
@@ -177,7 +183,8 @@ def _parse_summary(
         number = _IBAN.search(text) or _NUMBER.search(text)
         is_named = any(word in normalized for word in ("compte", "account", "iban", "konto"))
         if number and (score := (len(number[0]) > 6) + 2 * is_named) > best_score:
-            summary.number, best_score = number[0].replace(" ", ""), score
+            summary.number = number[0].replace(" ", "")
+            best_score = score
         if not summary.currency and (match := re.search(r"\b(EUR|XPF)\b|(€|euros?\b)", text)):
             summary.currency = match[1] or "EUR"
         if len(set(days)) > 1:

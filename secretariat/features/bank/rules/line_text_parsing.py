@@ -15,7 +15,10 @@ from secretariat.features.bank.rules.matching_types import BankMovement, Counter
 from secretariat.features.ledger.rules import CategoryKey
 from secretariat.formats.statements.bank_keywords import parse_campaign_type
 
-FULL_NAME_SCORE, TRUNCATED_NAME_SCORE, CONTACT_NAME_SCORE, PARTIAL_NAME_SCORE = 86, 84, 82, 60
+FULL_NAME_SCORE = 86
+TRUNCATED_NAME_SCORE = 84
+CONTACT_NAME_SCORE = 82
+PARTIAL_NAME_SCORE = 60
 """Scores for a full name, a name truncated by the bank, a contact's name and part of a name."""
 
 _TRUNCATED_NAME_LENGTH = 16  # letters that banks keep of a long name
@@ -148,11 +151,13 @@ class ParsedBankLine:
 
     def __init__(self, line: BankMovement) -> None:
         self.line = line
-        payer, text = normalize(line.payer), normalize(line.text)
+        payer = normalize(line.payer)
+        text = normalize(line.text)
         self.folded = text if payer in text else f"{payer} {text}"
         self.words = split_words(self.folded)
         quoting = f"{self.folded} {normalize(line.reference)}"
-        self.references, self.damaged_references = extract_references(quoting), extract_damaged_references(quoting)
+        self.references = extract_references(quoting)
+        self.damaged_references = extract_damaged_references(quoting)
         self.identifiers = [
             normalize_payer_identifier(identifier) for identifier in (line.iban, line.email) if identifier
         ]
@@ -263,7 +268,8 @@ class MemberNameIndex:
 
 
 def _iter_name_matches(names: Iterable[_IndexedName], tokens: tuple[str, ...]) -> Iterator[tuple[int, PayerNameMatch]]:
-    joined, starts = "".join(tokens), [0, *accumulate(map(len, tokens))]
+    joined = "".join(tokens)
+    starts = [0, *accumulate(map(len, tokens))]
     ends = {start: index for index, start in enumerate(starts)}
     word_indexes = {
         word: index for words in (map("".join, pairwise(tokens)), tokens) for index, word in enumerate(words)

@@ -38,20 +38,27 @@ from secretariat.features.bank.rules.matching_types import (
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
 from secretariat.features.ledger.rules import ZERO, CategoryKey
 
-USUAL_GAP_DAYS, MAX_GAP_DAYS = 15, 180
+USUAL_GAP_DAYS = 15
+MAX_GAP_DAYS = 180
 """Usual and maximum number of days between a payment entered by hand and its bank line."""
 _MAX_COMBINED_DUES = 8  # bounds the search for dues of several members that add up to a line
 _MAX_SAME_AMOUNT = 3
 _ADVANCE_DAYS = 60  # a due called longer than this after a line takes no part of it
 _AMOUNT_ONLY_SCORE = 45
-_HINT_PENALTY, _EXCESS_PENALTY, _PARTIAL_PENALTY, _NO_DUE_PENALTY = 4, 14, 18, 22  # if the amount is not the one owed
+# if the amount is not the one owed
+_HINT_PENALTY = 4
+_EXCESS_PENALTY = 14
+_PARTIAL_PENALTY = 18
+_NO_DUE_PENALTY = 22
 
 
 class DuesMatcher:
     """Match bank lines with open dues, excluding the dues that earlier lines certainly paid."""
 
     def __init__(self, context: MatchingContext, payers: PayerIndex) -> None:
-        self._members, self._open_on, self._categories = payers.members, context.open_on, context.categories
+        self._members = payers.members
+        self._open_on = context.open_on
+        self._categories = context.categories
         self._open: defaultdict[int, dict[int, MatchableDue]] = defaultdict(dict)
         self._by_amount: defaultdict[Decimal, list[MatchableDue]] = defaultdict(list)
         self._recorded: defaultdict[tuple[int, Decimal], list[MatchablePayment]] = defaultdict(list)
@@ -225,7 +232,8 @@ class DuesMatcher:
     ) -> BankMatchProposal:
         amount = parsed.line.amount
         party_id, year, owed, price, bracket, label, *_others = newcomer
-        name, is_exact = self._members[party_id].name, amount == owed
+        name = self._members[party_id].name
+        is_exact = amount == owed
         if owed is None:
             message = N_("{year} dues not requested (no headcount or rate): the amount will be kept as credit")
             clues = (*candidate.clues, Clue(ClueTopic.AMOUNT, "open", message, {"year": label or str(year)}))
@@ -235,10 +243,12 @@ class DuesMatcher:
                 clues,
             )
         share = self._build_enrolment_share(newcomer, amount)
-        message, values = N_("{owed} expected for {year}"), {"owed": owed, "year": label or str(year)}
+        message = N_("{owed} expected for {year}")
+        values = {"owed": owed, "year": label or str(year)}
         if price is not None:  # the due is corrected once the headcount is known
             message = N_("no headcount known: bracket {bracket} by the amount, {owed} owed for {year}")
-            is_exact, values = False, values | {"bracket": bracket}
+            is_exact = False
+            values = values | {"bracket": bracket}
         clues = (*candidate.clues, Clue(ClueTopic.AMOUNT, "for" if is_exact else "open", message, values))
         if is_exact:
             return BankMatchProposal(
@@ -254,7 +264,8 @@ class DuesMatcher:
         return BankMatchProposal((share,), candidate.score - _EXCESS_PENALTY, clues)
 
     def _propose_single_member(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
-        amount, quoted = parsed.line.amount, {due.id for due in candidate.quoted}
+        amount = parsed.line.amount
+        quoted = {due.id for due in candidate.quoted}
         dues = sorted(
             self._open[candidate.party_id].values(),
             key=lambda due: (due.id not in quoted, str(due.year) not in parsed.words),
@@ -267,12 +278,14 @@ class DuesMatcher:
             score = candidate.score - (_PARTIAL_PENALTY if rank and exact[0].id in quoted else rank)
             if due.called_on > parsed.line.booked_on:
                 early = Clue(ClueTopic.DATE, "against", N_("before the dues request of {day}"), {"day": due.called_on})
-                clues, proof = (*clues[:3], early), None
+                clues = (*clues[:3], early)
+                proof = None
             yield BankMatchProposal((self._build_due_share(due, amount),), score, clues, proof)
         dues = [due for due in dues if due.id in quoted or _is_called_in_time(due, parsed.line)]
         if exact or not (candidate.is_payer or candidate.quoted or (candidate.name_match and dues)):
             return
-        shares, rest = [], amount
+        shares = []
+        rest = amount
         for due in dues:
             if rest > 0 and (due is dues[0] or not parsed.hint or due.left <= rest):
                 shares.append(self._build_due_share(due, min(rest, due.left)))
@@ -289,14 +302,14 @@ class DuesMatcher:
             penalty = _NO_DUE_PENALTY if not dues else _HINT_PENALTY if parsed.hint else _EXCESS_PENALTY
             clue = Clue(ClueTopic.AMOUNT, "open" if dues else "against", message, {"rest": rest})
         elif not shares[-1].left:
-            penalty, clue = 1, _build_sum_clue(shares)
+            penalty = 1
+            clue = _build_sum_clue(shares)
         elif amount in dues[0].parts:
-            penalty, clue = 1, Clue(ClueTopic.AMOUNT, "for", N_("equal to an instalment"))
+            penalty = 1
+            clue = Clue(ClueTopic.AMOUNT, "for", N_("equal to an instalment"))
         else:
-            penalty, clue = (
-                _PARTIAL_PENALTY,
-                Clue(ClueTopic.AMOUNT, "open", N_("part of the {owed} owed"), {"owed": owed}),
-            )
+            penalty = _PARTIAL_PENALTY
+            clue = Clue(ClueTopic.AMOUNT, "open", N_("part of the {owed} owed"), {"owed": owed})
         reference = _build_reference_clue(parsed, candidate, next(iter(candidate.quoted), None))
         yield BankMatchProposal(tuple(shares), candidate.score - penalty, (*candidate.clues, clue, reference))
 
@@ -343,10 +356,8 @@ def _is_called_in_time(due: MatchableDue, line: BankMovement) -> bool:
 
 def build_payment_date_clue(payment: MatchablePayment, line: BankMovement, open_on: date) -> Clue:
     """Build the clue giving a recorded payment's date and whether the bank's date will replace it."""
-    days, message = (
-        abs((line.booked_on - payment.paid_on).days),
-        N_("a payment of the same amount was entered for {day}"),
-    )
+    days = abs((line.booked_on - payment.paid_on).days)
+    message = N_("a payment of the same amount was entered for {day}")
     if payment.ended_on is not None:
         message = N_("payment received on {day}, then reversed on {ended}")
         return Clue(ClueTopic.DATE, "open", message, {"day": payment.paid_on, "ended": payment.ended_on})
@@ -421,8 +432,12 @@ def _build_reference_clue(parsed: ParsedBankLine, candidate: MemberCandidate, qu
     return Clue(ClueTopic.REFERENCE, "open", N_("not in the description"))
 
 
-_RECORDED_BONUS, _EXACT_BONUS, _PARTIAL_ADJUSTMENT = 2, 1, -14  # added to the member's score
-_UNNAMED_SCORE, _MAX_CANDIDATES = 50, 5
+# added to the member's score
+_RECORDED_BONUS = 2
+_EXACT_BONUS = 1
+_PARTIAL_ADJUSTMENT = -14
+_UNNAMED_SCORE = 50
+_MAX_CANDIDATES = 5
 _CASHING_DAYS = 60  # days within which a cheque that was sent is cashed
 
 
@@ -454,7 +469,9 @@ class CreditRefundMatcher:
 def _propose_refunds(
     line: BankMovement, payer_credits: Iterable[MatchableCredit], score: int, clues: Sequence[Clue]
 ) -> Iterator[BankMatchProposal]:
-    shares, rest, held = [], -line.amount, ZERO
+    shares = []
+    rest = -line.amount
+    held = ZERO
     for credit in payer_credits:
         share = BankLineShare(MatchKind.CREDIT, line.amount, name=credit.name, number=credit.number)
         if credit.refund_id is None:
@@ -480,7 +497,10 @@ def _propose_refunds(
         )
 
 
-_PURPOSE_BONUS, _OTHER_PURPOSE_PENALTY, _PURPOSE_SCORE, _TICKET_SCORE = 2, 20, 76, 90
+_PURPOSE_BONUS = 2
+_OTHER_PURPOSE_PENALTY = 20
+_PURPOSE_SCORE = 76
+_TICKET_SCORE = 90
 
 
 class ReceivableMatcher:
@@ -527,7 +547,8 @@ class ReceivableMatcher:
                 yield self._build_part(owed, amount, _UNNAMED_SCORE, word)
 
     def _propose_for(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
-        amount, stated = parsed.line.amount, parsed.stated_purpose
+        amount = parsed.line.amount
+        stated = parsed.stated_purpose
         purpose = stated or (parsed.hint[0] if parsed.hint else None)
         pool = [  # a ticket bears the address of its buyer, who may order for others
             owed
@@ -544,7 +565,9 @@ class ReceivableMatcher:
                 yield whole_invoice._replace(proof=_find_proof(parsed, candidate, quoted))
                 return
         for owed in pool:
-            is_quoted, clues, proof = owed in candidate.quoted, candidate.clues, None
+            is_quoted = owed in candidate.quoted
+            clues = candidate.clues
+            proof = None
             is_meant = is_quoted or (purpose is not None and owed.category is purpose)
             change = _PURPOSE_BONUS if is_meant else -_OTHER_PURPOSE_PENALTY if purpose or candidate.quoted else -1
             if is_quoted:
@@ -594,7 +617,10 @@ class ReceivableMatcher:
         return BankMatchProposal((share,), score, (*clues, clue))
 
 
-_NAMED_TYPED_SCORE, _NEAR_TYPED_SCORE, _FAR_TYPED_SCORE, _UNLIKELY_TYPED_SCORE = 94, 92, 72, 55
+_NAMED_TYPED_SCORE = 94
+_NEAR_TYPED_SCORE = 92
+_FAR_TYPED_SCORE = 72
+_UNLIKELY_TYPED_SCORE = 55
 
 
 class TypedMatcher:
@@ -631,11 +657,13 @@ class TypedMatcher:
 
     def propose(self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> Iterator[BankMatchProposal]:
         """Yield the transactions of the line's amount; certain only by name, date and account."""
-        line, payer_ids = parsed.line, {candidate.party_id for candidate in candidates if candidate.is_payer}
+        line = parsed.line
+        payer_ids = {candidate.party_id for candidate in candidates if candidate.is_payer}
         for rank, typed in enumerate(self._nearest[line.id]):
             if (days := abs(line.booked_on - typed.booked_on).days) > MAX_GAP_DAYS:
                 return
-            is_near, is_here = days <= USUAL_GAP_DAYS, typed.account_id == line.account_id
+            is_near = days <= USUAL_GAP_DAYS
+            is_here = typed.account_id == line.account_id
             names = [name for name in (typed.payer, typed.name) if parsed.mentions(name)][:1]
             best_line = self._best_lines.get(typed, line)
             has_better_line = best_line != line and _measure_distance(typed, best_line) < _measure_distance(typed, line)

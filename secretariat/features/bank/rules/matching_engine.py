@@ -62,8 +62,13 @@ from secretariat.features.bank.rules.payer_identification import MemberCandidate
 from secretariat.features.ledger.rules import AccountKind, CategoryKey
 from secretariat.features.ledger.rules.means_names import is_reimbursement_of
 
-_MAX_PROPOSALS, _MAX_CANDIDATES, _MAX_PAST_MATCHES = 5, 3, 12
-_SURE_SCORE, _GOOD_SCORE, _HINT_SCORE, _WEAK_SCORE = 99, 90, 74, 50
+_MAX_PROPOSALS = 5
+_MAX_CANDIDATES = 3
+_MAX_PAST_MATCHES = 12
+_SURE_SCORE = 99
+_GOOD_SCORE = 90
+_HINT_SCORE = 74
+_WEAK_SCORE = 50
 _RIVAL_SCORE = 66
 """Minimum score of a plausible alternative, such as a member of the payer's group who owes the same amount."""
 _PAYOUT_DAYS = 45
@@ -118,7 +123,8 @@ class _Matcher:
     """Rank the proposals of bank lines, which must be submitted in date order."""
 
     def __init__(self, context: MatchingContext, lines: Sequence[BankMovement]) -> None:
-        self._payers, self._open_on = PayerIndex(context), context.open_on
+        self._payers = PayerIndex(context)
+        self._open_on = context.open_on
         self._owing = DuesMatcher(context, self._payers)
         self._credits = CreditRefundMatcher(context)
         self._online_balances = context.online_balances
@@ -131,7 +137,9 @@ class _Matcher:
         )  # by member, and by cheque
         self._receivables = ReceivableMatcher(context, self._payers)
         self._typed = TypedMatcher(context, lines)
-        self._categories, self._accounts, self._slips = context.categories, context.accounts, context.deposit_slips
+        self._categories = context.categories
+        self._accounts = context.accounts
+        self._slips = context.deposit_slips
         self._purposes = {payment.id: payment.purposes for payment in context.payments}
         self._ticket_refunds = {(typed.ticket, typed.amount): typed for typed in context.typed if typed.ticket}
         self._in_hand: list[MatchablePayment] = []
@@ -172,7 +180,8 @@ class _Matcher:
         ranked = list(best.values())[:_MAX_PROPOSALS]
         if not ranked:
             return ()
-        first, claims = ranked[0], _build_claim_keys(ranked[0])
+        first = ranked[0]
+        claims = _build_claim_keys(ranked[0])
         if first.proof and not self._claimed.isdisjoint(claims):
             twice = Clue(ClueTopic.DATE, "against", PAID_TWICE_MESSAGE)
             ranked[0] = first._replace(clues=(*first.clues[:3], twice))
@@ -193,7 +202,8 @@ class _Matcher:
             (other for other in self._payers.find_candidates(parsed) if other.party_id == party_id),
             MemberCandidate(party_id),
         )
-        candidate.is_chosen, candidate.score = True, _GOOD_SCORE
+        candidate.is_chosen = True
+        candidate.score = _GOOD_SCORE
         proposals = [*self._receivables.propose(parsed, [candidate])]
         if line.amount > 0:
             proposals += self._owing.propose_recorded_payments(parsed, candidate)
@@ -245,7 +255,8 @@ class _Matcher:
     def _propose_new(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
     ) -> Iterator[BankMatchProposal]:
-        purpose, amount = parsed.stated_purpose, parsed.line.amount
+        purpose = parsed.stated_purpose
+        amount = parsed.line.amount
         settling = [*self._receivables.propose(parsed, candidates)]
         yield from settling
         if amount > 0 and purpose in (None, CategoryKey.DUES):
@@ -284,7 +295,8 @@ class _Matcher:
 
     def _propose_recorded_order(self, parsed: ParsedBankLine) -> Iterator[BankMatchProposal]:
         """Propose the payment or refund that the list of participants recorded for the same ticket or order."""
-        line, clue = parsed.line, build_name_clue(parsed.ticket or parsed.line.reference)
+        line = parsed.line
+        clue = build_name_clue(parsed.ticket or parsed.line.reference)
         clue = clue._replace(about=ClueTopic.REFERENCE)
         if (refund := self._ticket_refunds.pop((parsed.ticket, line.amount), None)) is not None:
             yield BankMatchProposal((build_typed_share(refund),), _GOOD_SCORE, (clue,), MatchProof.TICKET)
@@ -301,7 +313,8 @@ class _Matcher:
             return
         if parsed.stated_purpose is CategoryKey.DUES:  # the import has dealt with its gift or its instalments
             return
-        rest, is_gift = line.amount - total, line.amount - total == parsed.extra_gift
+        rest = line.amount - total
+        is_gift = line.amount - total == parsed.extra_gift
         share = build_category_share(rest, self._categories[CategoryKey.GIFTS if is_gift else CategoryKey.EVENTS])
         if is_gift:
             yield BankMatchProposal((*shares, share), _GOOD_SCORE, (clue,))
@@ -350,17 +363,16 @@ class _Matcher:
             N_("an identical line was given this category on {day}"),
             {"day": last.line.booked_on},
         )
-        share, score = (
-            self._build_income(amount, last.counterpart, candidates, last.label),
-            _HINT_SCORE if is_from_member else _GOOD_SCORE,
-        )
+        share = self._build_income(amount, last.counterpart, candidates, last.label)
+        score = _HINT_SCORE if is_from_member else _GOOD_SCORE
         yield BankMatchProposal((share,), score, (clue,), MatchProof.HABIT if is_habit else None)
 
     def _propose_deposits(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
     ) -> Iterator[BankMatchProposal]:
         """Propose deposit slips with the line's total and, if it names no member, payments of a nearby date."""
-        line, is_cheques = parsed.line, bool(CHEQUE_PATTERN.search(parsed.folded))
+        line = parsed.line
+        is_cheques = bool(CHEQUE_PATTERN.search(parsed.folded))
         same_total = () if line.is_online else self._deposit_slips.get(line.amount, ())
         deposit_slips = [
             deposit
@@ -424,7 +436,8 @@ class _Matcher:
             singles = [[cheque] for cheque in cheques if cheque.amount == rest][:_MAX_CANDIDATES]
             for added in [[]] if not rest else [cheques[: counts[rest]]] if rest in counts else singles:
                 if len(shares := (*chosen, *added)) > 1:
-                    is_found, values = True, {"parts": tuple(share.amount for share in shares), "total": line.amount}
+                    is_found = True
+                    values = {"parts": tuple(share.amount for share in shares), "total": line.amount}
                     clue = Clue(ClueTopic.AMOUNT, "for", N_("{parts} = {total}"), values)
                     yield BankMatchProposal(shares, PROBABLE_SCORE + 2, (clue,))
         for slip in () if is_found else slips:
@@ -455,10 +468,8 @@ class _Matcher:
             source = (named or online or [_HELLOASSO])[0]
             share = build_category_share(line.amount, source)
             if days := self._payouts.find_period(line):
-                message, values = (
-                    N_("total of the payments from {first} to {last}"),
-                    {"first": days[0], "last": days[1]},
-                )
+                message = N_("total of the payments from {first} to {last}")
+                values = {"first": days[0], "last": days[1]}
                 yield BankMatchProposal(
                     (share,), CERTAIN_SCORE, (Clue(ClueTopic.AMOUNT, "for", message, values),), MatchProof.PAYOUT
                 )
@@ -486,7 +497,8 @@ class _Matcher:
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
     ) -> Iterator[BankMatchProposal]:
         """Propose bounced payments and refunds. These proposals are never certain."""
-        line, is_bounce = parsed.line, bool(BOUNCE_PATTERN.search(parsed.folded))
+        line = parsed.line
+        is_bounce = bool(BOUNCE_PATTERN.search(parsed.folded))
         scored_payments: list[tuple[MatchablePayment, int, tuple[Clue, ...]]] = []
         for word in _strip_leading_zeros(parsed) if is_bounce else ():
             clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the description"), {"number": word})
@@ -524,7 +536,8 @@ class _Matcher:
             if is_bounce and cheques and payment.cheque_number and payment.cheque_number.lstrip("0") not in cheques:
                 message = N_("the recorded cheque is no. {number}")
                 other = Clue(ClueTopic.REFERENCE, "against", message, {"number": payment.cheque_number})
-                score, clues = score - _OTHER_CHEQUE_PENALTY, (*clues[:2], other)
+                score = score - _OTHER_CHEQUE_PENALTY
+                clues = (*clues[:2], other)
             if payment.paid_on <= max(line.booked_on, self._open_on):
                 kind = MatchKind.BOUNCE if is_bounce else MatchKind.REFUND
                 yield _build_reversal_proposal(line, payment, kind, score, clues, self._categories)

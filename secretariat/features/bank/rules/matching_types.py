@@ -236,7 +236,8 @@ class MatchingContext:
     open_on: date = date.min
 
 
-CERTAIN_SCORE, PROBABLE_SCORE = 95, 80
+CERTAIN_SCORE = 95
+PROBABLE_SCORE = 80
 """Minimum scores, out of 100, for a proposal to be accepted in bulk and to be labelled probable."""
 NAMED_SCORE = 60
 """Minimum score of a proposal supported by more than the amount: at least a partial name."""

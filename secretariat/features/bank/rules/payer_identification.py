@@ -21,8 +21,13 @@ from secretariat.features.bank.rules.line_text_parsing import (
 )
 from secretariat.features.bank.rules.matching_types import CERTAIN_SCORE, Clue, ClueTopic, MatchableDue, MatchingContext
 
-_IDENTIFIER_SCORE, _USUAL_PAYER_SCORE, _QUOTED_SCORE, _GROUP_SCORE, _MISQUOTED_SCORE = 88, 84, 82, 66, 72
-_CONFIRMATION_BONUS, _BENEFICIARY_BONUS = 3, 7
+_IDENTIFIER_SCORE = 88
+_USUAL_PAYER_SCORE = 84
+_QUOTED_SCORE = 82
+_GROUP_SCORE = 66
+_MISQUOTED_SCORE = 72
+_CONFIRMATION_BONUS = 3
+_BENEFICIARY_BONUS = 7
 _GUARDIAN_SCORE = 82
 _MAX_MEMBERS = 12  # per payer or per group
 _NAME_MESSAGES = {
@@ -102,10 +107,8 @@ class PayerIndex:
                 self._by_identifier[normalize_payer_identifier(identifier)][member.id] = None
         for past_match in context.lessons:
             if past_match.party_ids:
-                parsed, paid = (
-                    ParsedBankLine(past_match.line),
-                    dict.fromkeys(past_match.party_ids, past_match.line.booked_on),
-                )
+                parsed = ParsedBankLine(past_match.line)
+                paid = dict.fromkeys(past_match.party_ids, past_match.line.booked_on)
                 for identifier in parsed.identifiers:
                     self._by_identifier[identifier].update(paid)
                 if parsed.payer_key:
@@ -135,7 +138,8 @@ class PayerIndex:
         ]
         for paid in identified or [self._by_payer_key.get(parsed.payer_key, {})]:
             for party_id, paid_on in paid.items() if len(paid) <= _MAX_MEMBERS else ():
-                get_candidate(party_id).paid_on, get_candidate(party_id).is_identified = paid_on, bool(identified)
+                get_candidate(party_id).paid_on = paid_on
+                get_candidate(party_id).is_identified = bool(identified)
         candidates = {party_id: candidate for party_id, candidate in candidates.items() if party_id in self.members}
         payers = [candidate for candidate in candidates.values() if candidate.is_payer]
         for payer in payers:

@@ -55,7 +55,8 @@ class CertainMatchesPane(Panel):
         self.unticked: set[int] = set()
         self.model = RowTableModel(build_certain_match_columns(self._is_ticked), parent=self)
         self.table = _Table(self.model, self._is_ticked, row_height=48, name=_("Automatic matches"))
-        self.title, self._kinds = ElidedLabel("", "title"), ElidedLabel("", "small")
+        self.title = ElidedLabel("", "title")
+        self._kinds = ElidedLabel("", "small")
         self.accept = button("", "primary", icon="check", on=self._accept)
         self._hints = build_key_hints(
             ("Space", _("untick to match the line separately")), ("Ctrl+Z", _("undo them all"))

@@ -128,7 +128,8 @@ class ProposalCard(CardPanel):
 
 
 def _format_title(shares: Sequence[BankLineShare]) -> str:
-    first, members = shares[0], {share.party_id for share in shares if share.party_id}
+    first = shares[0]
+    members = {share.party_id for share in shares if share.party_id}
     if len(members) > 1 and not any(share.label for share in shares):
         return ngettext("Payment for {count} member", "One payment for {count} members", len(members))
     if first.kind is MatchKind.BOUNCE:
@@ -154,7 +155,9 @@ def _list_counterparts(choices: MatchChoices, line: ReconciliationLineRow) -> li
     ]
 
 
-_DUES, _OWED, _TYPED = "dues", "owed", "typed"
+_DUES = "dues"
+_OWED = "owed"
+_TYPED = "typed"
 
 
 class _ShareEditor(QWidget):
@@ -164,7 +167,8 @@ class _ShareEditor(QWidget):
         self, share: BankLineShare, line: ReconciliationLineRow, payers: Sequence[PayerRow], choices: MatchChoices
     ) -> None:
         super().__init__()
-        self._initial_share, self._sign = share, 1 if line.line.amount > 0 else -1
+        self._initial_share = share
+        self._sign = 1 if line.line.amount > 0 else -1
         self._counterparts = _list_counterparts(choices, line)
         if share.counterpart and not share.transaction_id and share.counterpart not in dict(self._counterparts):
             self._counterparts.append((share.counterpart, share.counterpart.name))
@@ -184,10 +188,8 @@ class _ShareEditor(QWidget):
         self.kind = with_accessible_name(ComboField(options), _("Nature"), width=190)
         self.record = with_accessible_name(ComboField(), _("Related item"))
         self.event_field = with_accessible_name(ComboField([(None, _("No event")), *choices.events]), _("Event"))
-        self.member, self.description = (
-            with_accessible_name(build_payer_picker(), _("Member")),
-            make_placeholder_edit(_("Short description")),
-        )
+        self.member = with_accessible_name(build_payer_picker(), _("Member"))
+        self.description = make_placeholder_edit(_("Short description"))
         self.member.set_choices(map(describe_payer, payers))
         self.member.set_value(share.party_id)
         self.amount = with_accessible_name(
@@ -225,7 +227,8 @@ class _ShareEditor(QWidget):
         return self._counterparts[self.kind.value()][0] if isinstance(self.kind.value(), int) else None
 
     def _update_visible_fields(self) -> None:
-        kind, counterpart = self.kind.value(), self._get_counterpart()
+        kind = self.kind.value()
+        counterpart = self._get_counterpart()
         is_gift = counterpart is not None and counterpart.key is CategoryKey.GIFTS and self._sign > 0
         self.record.set_options(self._options.get(kind, ()))
         self.record.setVisible(kind in self._options)
@@ -236,7 +239,8 @@ class _ShareEditor(QWidget):
 
     def _take_record_amount(self) -> None:
         if (index := self.record.value()) is not None:
-            record, typed = self._records[index], self.amount.value()
+            record = self._records[index]
+            typed = self.amount.value()
             self.amount.set_value(
                 min(abs(record.amount), typed) if typed and record.receivable_id else abs(record.amount)
             )
@@ -261,7 +265,8 @@ class _ShareEditor(QWidget):
             if (counterpart := self._get_counterpart()) is not None:
                 share = build_category_share(amount * self._sign, counterpart, self.description.text())
                 if party_id is None and self._initial_share.counterpart and self.member.isHidden():
-                    party_id, name = self._initial_share.party_id, self._initial_share.name
+                    party_id = self._initial_share.party_id
+                    name = self._initial_share.name
                 event_id = None if self.event_field.isHidden() else self.event_field.value()
                 return share._replace(party_id=party_id, name=name, event_id=event_id)
             if party_id is None:
@@ -291,10 +296,14 @@ class LineSplitCard(CardPanel):
     ) -> None:
         super().__init__(_("Split the amount"), spacing=8)
         self.setProperty("chosen", True)
-        self._line, self._payers, self._choices = line, payers, choices
+        self._line = line
+        self._payers = payers
+        self._choices = choices
         self._total = abs(line.line.amount)
         self.parts: list[_ShareEditor] = []
-        self._rows, self.rest, self.problem = column(spacing=6), label("", "strong"), ResultStrip("bad")
+        self._rows = column(spacing=6)
+        self.rest = label("", "strong")
+        self.problem = ResultStrip("bad")
         self.add_button = button(_("Add a part"), "link", icon="plus", on=self._add_rest)
         self._footer = FormFooter()
         self.save = self._footer.add_form_buttons(_("Match"), icon="link", on=self._submit, on_close=self.closed.emit)
@@ -397,7 +406,8 @@ class LineMatchPane(Panel):
 
     def __init__(self, context: UiContext) -> None:
         super().__init__("window", margins=(0, 12, 0, 12), spacing=8)
-        self._context, self._is_read_only = context, not context.can_write(Permission.MONEY)
+        self._context = context
+        self._is_read_only = not context.can_write(Permission.MONEY)
         self.row: ReconciliationLineRow | None = None
         self.proposals: Sequence[BankMatchProposal] = ()
         self.split_card: LineSplitCard | None = None
@@ -410,8 +420,11 @@ class LineMatchPane(Panel):
         self.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self.setAccessibleName(_("Bank line"))
         self.title = label("", "sub")
-        self._text, self._subtitle = label("", "strong", wrap=True), label("", "small", wrap=True)
-        self._amount, self.problem, self._cards = label("", "fig"), ResultStrip("bad"), column(spacing=10)
+        self._text = label("", "strong", wrap=True)
+        self._subtitle = label("", "small", wrap=True)
+        self._amount = label("", "fig")
+        self.problem = ResultStrip("bad")
+        self._cards = column(spacing=10)
         summary_panel = Panel("soft", margins=(16, 8, 16, 8))
         summary_panel.add(
             row(ThemedIcon("bank"), (column(self._text, self._subtitle, spacing=0), 1), self._amount, spacing=14)
@@ -495,7 +508,8 @@ class LineMatchPane(Panel):
 
     def show_row(self, line: ReconciliationLineRow, title: str) -> None:
         """Show a bank line, keeping the user's input if it is still the same unmatched line."""
-        before, self.row = self.row, line
+        before = self.row
+        self.row = line
         self.title.setText(title)
         is_same = before is not None and (before.id, before.shares, before.is_locked) == (
             line.id,
@@ -536,7 +550,9 @@ class LineMatchPane(Panel):
         assert self.row is not None
         if rank is None and not needs_explicit_choice(proposals):
             rank = 0
-        self.proposals, self._rank, self.split_card = proposals, rank, None
+        self.proposals = proposals
+        self._rank = rank
+        self.split_card = None
         cards: list[QWidget] = [self._build_matched_card(self.row)] if self.row.shares else []
         for index, proposal in enumerate(proposals):
             card = ProposalCard(
@@ -658,7 +674,8 @@ class LineMatchPane(Panel):
         """Select the category that the description names, else a sundry one, unless the user has chosen another."""
         if self.row is None or self.counterpart.value() != self._suggested:
             return
-        offered, amount = [item for item, _text in self._counterparts], self.row.line.amount
+        offered = [item for item, _text in self._counterparts]
+        amount = self.row.line.amount
         key = CategoryKey.OTHER_INCOME if amount > 0 else CategoryKey.OTHER_EXPENSES
         chosen = find_named_counterpart(offered, text, amount) or next(
             (item for item in offered if item.key is key), None
@@ -694,7 +711,8 @@ class LineMatchPane(Panel):
 
     def _on_member_chosen(self, party_id: int | None) -> None:
         """Load and show the line's proposals for the chosen member."""
-        line, bank = self.row, self._context.opened.service(BankService)
+        line = self.row
+        bank = self._context.opened.service(BankService)
         if line is None or party_id is None:
             return
 

@@ -97,7 +97,9 @@ class BankImportPanel(Panel):
         self._context = context
         self.files: dict[str, Path] = {}  # last imported file, by account name
         self.accounts: Sequence[BankAccountRow] = ()
-        self._file, self.question, self._choices = label("", "small", wrap=True), label("", "sub", wrap=True), column()
+        self._file = label("", "small", wrap=True)
+        self.question = label("", "sub", wrap=True)
+        self._choices = column()
         self.choices: list[QPushButton] = []
         self._lines = label("", wrap=True)
         # while active, input was meant for the previous screen
@@ -205,7 +207,8 @@ class BankImportPanel(Panel):
 
         examples = error.question.sample if isinstance(error, UnansweredImportQuestionError) else ""
         if isinstance(error, UnansweredImportQuestionError):
-            topic, answers = error.question.about, options.get("answers", {})
+            topic = error.question.about
+            answers = options.get("answers", {})
             choices = [
                 (meaning, build_retry(answers=answers | {topic: answer})) for answer, meaning in error.question.choices
             ]
@@ -254,7 +257,8 @@ class BankImportPanel(Panel):
             super().keyPressEvent(event)
 
 
-_NARROW_WIDTH, _LEFT_PANE_WIDTH = 1180, 520
+_NARROW_WIDTH = 1180
+_LEFT_PANE_WIDTH = 520
 
 
 def _is_focus_on_tabs() -> bool:
@@ -277,7 +281,8 @@ class BankView(Page):
         self._is_entered = False  # do not steal the focus while arrow keys move across the tabs
         self.account_pane = AccountPane(self._handle_key, is_read_only=not context.can_write(Permission.MONEY))
         self.certain = CertainMatchesPane()
-        self.line, self.import_panel = LineMatchPane(context), BankImportPanel(context)
+        self.line = LineMatchPane(context)
+        self.import_panel = BankImportPanel(context)
         self.next_button = button(_("Accountant’s file"), on=self._go_to_next_step)
         self.done = EmptyState("checkcircle", "", "", [self.next_button], tone="ok", has_help=False)
         self._right = make_stack(make_centred_panel(self.done, "window"), self.certain, self.line)
@@ -292,7 +297,8 @@ class BankView(Page):
             "bank", _("Drop your bank statement here"), about, [import_button, self.sample, by_hand]
         )
         self.sample.hide()
-        self.chips, self._summary = ChipBar(), label("", "small", wrap=True)
+        self.chips = ChipBar()
+        self._summary = label("", "small", wrap=True)
         for key, text in (
             ("certain", pgettext("bank lines", "Recognised")),
             ("open", _("To decide")),
@@ -326,7 +332,8 @@ class BankView(Page):
         self._payers = LiveQuery(self.line, context, lambda app: app.dues.payers(), self.line.set_payers)
 
     def _connect(self) -> None:
-        bank, left = self._context.opened.service(BankService), self.account_pane
+        bank = self._context.opened.service(BankService)
+        left = self.account_pane
         left.table.current_changed.connect(lambda _entry: self._show_selection())
         left.table.clicked.connect(lambda _index: self._leave_list())
         left.columns_requested.connect(self.import_panel.choose_file_and_columns)
@@ -359,17 +366,18 @@ class BankView(Page):
     # Display
 
     def _show(self, detail: BankOverview) -> None:
-        is_first, was_busy, has_new_lines = self._account is None, self._is_busy, self._has_new_lines
-        self.detail, self._is_busy = detail, self._is_busy and not self._is_fresh
+        is_first = self._account is None
+        was_busy = self._is_busy
+        has_new_lines = self._has_new_lines
+        self.detail = detail
+        self._is_busy = self._is_busy and not self._is_fresh
         self.import_panel.accounts = [account for account in detail.importable if not account.is_online]
         self.line.set_choices(detail.choices)
         name = self._imported_account or (self._account.account.name if self._account else "")
         ranked = sorted(detail.accounts, key=lambda account: (account.account.name != name, not account.waiting_count))
-        is_new, self._imported_account, self._account = (
-            is_first or bool(self._imported_account),
-            "",
-            next(iter(ranked), None),
-        )
+        is_new = is_first or bool(self._imported_account)
+        self._imported_account = ""
+        self._account = next(iter(ranked), None)
         had_focus = self.isAncestorOf(QApplication.focusWidget() or self.window())
         if self._stack.currentWidget() is not self.import_panel:
             self._show_main_page()
@@ -404,7 +412,8 @@ class BankView(Page):
 
     def _fill_table(self, *, from_start: bool = False) -> None:
         """Refill the table; if the selected line was just matched, select the next unmatched one."""
-        account, table = self._account, self.account_pane.table
+        account = self._account
+        table = self.account_pane.table
         assert account is not None
         previous: BankListEntry | None = None if from_start else table.current_row()
         previous_ids = {entry.id for entry in self._get_pending_entries()}
@@ -447,7 +456,8 @@ class BankView(Page):
 
     def _show_selection(self) -> None:
         """Update the right pane and the summary bar for the selected row."""
-        account, entry = self._account, self.account_pane.table.current_row()
+        account = self._account
+        entry = self.account_pane.table.current_row()
         if account is None:
             return
         lines = [pending.id for pending in self._get_pending_entries() if pending.row is not None]
@@ -539,7 +549,8 @@ class BankView(Page):
             self._context.go_to(AccountingRoute())
 
     def _on_imported(self, result: BankImportResult) -> None:
-        self._imported_account, self._has_new_lines = result.statements[0].account, bool(result.added_count)
+        self._imported_account = result.statements[0].account
+        self._has_new_lines = bool(result.added_count)
         self.live.reload()
 
     # User actions
@@ -601,7 +612,8 @@ class BankView(Page):
         """Run an action, unless one is running or its result has only just appeared."""
         if self._is_busy or self._input_guard.isActive():
             return
-        self._is_busy, self._is_fresh = True, False
+        self._is_busy = True
+        self._is_fresh = False
 
         def reload() -> None:
             self._is_fresh = True
@@ -647,7 +659,8 @@ class BankView(Page):
 
     def take_focus(self) -> None:
         """Focus the table or pane where the work continues."""
-        current_pane, self._is_entered = self._right.currentWidget(), True
+        current_pane = self._right.currentWidget()
+        self._is_entered = True
         if self._stack.currentWidget() is not self._work:
             return
         if current_pane is self.certain and not self._is_listing:

@@ -87,10 +87,12 @@ class AccountPane(Panel):
 
     def __init__(self, handle_key: Callable[[QKeyEvent], bool], *, is_read_only: bool) -> None:
         super().__init__("surface", margins=(0,), spacing=0)
-        self._is_read_only, self._names = is_read_only, list[tuple[int, str]]()
+        self._is_read_only = is_read_only
+        self._names = list[tuple[int, str]]()
         self._statement: StatementRow | None = None
         self._statements: Sequence[StatementRow] = ()
-        self.title, self._subtitle = ElidedLabel("", "sub"), ElidedLabel("", "small")
+        self.title = ElidedLabel("", "sub")
+        self._subtitle = ElidedLabel("", "small")
         self.files = button(
             _("Files"), "link", on=self._show_files, needs=Permission.MONEY, tip=_("Remove a file imported by mistake")
         )
@@ -112,7 +114,8 @@ class AccountPane(Panel):
         self.table.handle_key = handle_key
         self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
         self.table.horizontalHeader().hide()
-        self._status_icon, self.status_label = ThemedIcon("check", "ok_fill"), label("", "small", wrap=True)
+        self._status_icon = ThemedIcon("check", "ok_fill")
+        self.status_label = label("", "small", wrap=True)
         self.balance = with_accessible_name(MoneyEdit(), _("Balance at the end of the statement"), width=130)
         self.balance.setPlaceholderText(_("Balance to enter"))
         self.balance.returnPressed.connect(self._on_balance_entered)
@@ -187,7 +190,8 @@ class AccountPane(Panel):
     def _show_accounts(self, detail: BankAccountDetail, all_accounts: Sequence[BankAccountDetail]) -> None:
         names = [(other.account.id, other.account.name) for other in all_accounts] if len(all_accounts) > 1 else []
         if names != self._names:
-            self._names, self.chips = names, ChipBar(wraps=True)
+            self._names = names
+            self.chips = ChipBar(wraps=True)
             clear_layout(self._accounts)
             for id_, name in names:
                 self.chips.add_state(str(id_), name)
@@ -195,7 +199,8 @@ class AccountPane(Panel):
             self._accounts.addWidget(self.chips)
             self.chips.setVisible(bool(names))
         for other in all_accounts if names else ():
-            chip, name = self.chips.chip(str(other.account.id)), other.account.name.replace("&", "&&")
+            chip = self.chips.chip(str(other.account.id))
+            name = other.account.name.replace("&", "&&")
             # a name may end in digits
             chip.setText(f"{name} · {other.waiting_count}" if other.waiting_count else name)
             chip.setChecked(other is detail)

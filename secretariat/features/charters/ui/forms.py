@@ -34,7 +34,8 @@ from secretariat.ui.widgets.layout_containers import SidePanelSection
 from secretariat.ui.widgets.name_picker import build_text_picker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-_MAX_LISTED_NAMES, _TEXT_HEIGHT = 4, 190
+_MAX_LISTED_NAMES = 4
+_TEXT_HEIGHT = 190
 
 
 def open_charter_dialog(
@@ -43,12 +44,11 @@ def open_charter_dialog(
     """Open a dialog to add a charter, add an edition or correct the current edition."""
     context = page.context
     form = FormWidget()
-    today, correction_box, saved_ids = (
-        context.today(),
-        QCheckBox(_("Keep the existing signatures")),
-        list[int](),
-    )
-    day, is_open = DateEdit(DateTense.PAST, today=lambda: today), QCheckBox(_("Allow non-members"))
+    today = context.today()
+    correction_box = QCheckBox(_("Keep the existing signatures"))
+    saved_ids = list[int]()
+    day = DateEdit(DateTense.PAST, today=lambda: today)
+    is_open = QCheckBox(_("Allow non-members"))
     form.add_text("title", _("Title"), charter.title if charter else "", span=8, required=True)
     form.add_enum("kind", _("Kind"), charter.kind if charter else CharterKind.CHARTER, span=4)
     form.add_paragraphs("text", _("Text"), charter.edition.text if charter else "", required=True, height=_TEXT_HEIGHT)
@@ -126,8 +126,10 @@ def build_signature_form(
         existing: The signature to correct, if any.
         defaults: The date and signing method entered last.
     """
-    form, is_outsider = FormWidget(), signatory is None or signatory.id < 0
-    is_person, person = signatory is not None and signatory.is_person, QCheckBox(_("An individual, in their own name"))
+    form = FormWidget()
+    is_outsider = signatory is None or signatory.id < 0
+    is_person = signatory is not None and signatory.is_person
+    person = QCheckBox(_("An individual, in their own name"))
     if signatory is None or (existing is not None and existing.party_id is None):
         form.add_text("name", _("Organisation or person"), required=True)
         form.add("is_person", _("Type of signatory"), person)
@@ -193,7 +195,8 @@ def build_bulk_signature_form(
     context: UiContext, charter: CharterRow, lines: Sequence[SignatoryLine], defaults: Mapping[str, Any]
 ) -> FormPanel:
     """Build the form that records several signatures with one date, method and consent."""
-    form, names = FormWidget(), [line.name for line in lines]
+    form = FormWidget()
+    names = [line.name for line in lines]
     _add_signing_fields(form, context)
     if charter.kind is CharterKind.MANIFESTO and any(line.is_person for line in lines):
         _add_consent(form)
@@ -218,7 +221,8 @@ def build_bulk_signature_form(
 
 def build_withdrawal_form(context: UiContext, signatory: SignatoryLine) -> FormPanel:
     """Build the form that withdraws a signatory's latest signature."""
-    form, signature = FormWidget(), signatory.signatures[0]
+    form = FormWidget()
+    signature = signatory.signatures[0]
     day = DateEdit(DateTense.PAST, context.today(), today=context.today)
     form.add("withdrawn_on", _("Withdrawn on"), day, 7, required=True)
     subtitle = _(

@@ -82,7 +82,8 @@ def build_ask_button_action(detail: CharterDetail) -> tuple[str, Route]:
 
     The count in the label matches the recipients that the mail composer will preselect.
     """
-    lines, route = detail.to_ask, RequestSignaturesRoute(detail.charter.id)
+    lines = detail.to_ask
+    route = RequestSignaturesRoute(detail.charter.id)
     if not lines:
         return _("Nobody to ask"), route
     if count := sum(not (line.asked_on or line.has_pending_request) for line in lines):
@@ -99,12 +100,14 @@ class CharterCard(CardPanel):
     def __init__(self) -> None:
         super().__init__(margins=(16, 12, 16, 13), spacing=8)
         self._is_compact = self._has_withdrawn = False
-        self.title, self.detail = ElidedLabel("", "title"), ElidedLabel("", "small")
+        self.title = ElidedLabel("", "title")
+        self.detail = ElidedLabel("", "small")
         self.approaches = button("", "link")
         self.publish = button(_("Publish"), icon="globe", tip=_("List to display, website export and certificates"))
         self.ask = button("", "primary", icon="send")
         self.more = icon_button("more", _("Other actions"), kind="secondary")
-        self.bar, self.strip = StackBar(thickness=12), ResultStrip("warn")
+        self.bar = StackBar(thickness=12)
+        self.strip = ResultStrip("warn")
         self.legend = Legend()
         self.figures = {
             status: CardFigure(_(status.label), f"{tone}_fill")
@@ -120,7 +123,8 @@ class CharterCard(CardPanel):
 
     def show_detail(self, detail: CharterDetail, lobbying: LobbyingSummary) -> None:
         """Show a charter's signature counts and, for a manifesto, the approaches to officials."""
-        charter, to_ask = detail.charter, detail.to_ask
+        charter = detail.charter
+        to_ask = detail.to_ask
         self.title.setText(format_signature_rate(detail))
         open_to = _("open to all") if charter.is_open else _("for members only")
         self.detail.setText(
@@ -199,7 +203,8 @@ class ChartersPage(Page):
         self._requested_charter_id: int | None = None
         self._form_defaults: dict[str, Any] = {}
         self.ticked_ids: set[int] = set()
-        self.card, self.side = CharterCard(), SignatoryInspector()
+        self.card = CharterCard()
+        self.side = SignatoryInspector()
         self._build_bar()
         self._build_list()
         self.empty = EmptyState(
@@ -263,7 +268,8 @@ class ChartersPage(Page):
         self.bulk.hide()
 
     def _connect(self) -> None:
-        table, card = self.list.table, self.card
+        table = self.list.table
+        card = self.card
         assert isinstance(table, CheckableTableView)
         self.charter_selector.activated.connect(lambda _at: self._select_charter(self.charter_selector.value()))
         table.ticked.connect(self._tick)
@@ -320,7 +326,8 @@ class ChartersPage(Page):
         self.split.set_empty(detail is None)
         if edition_changed:
             self.split.leave_form()
-            self._form_defaults, self.ticked_ids = {}, set()
+            self._form_defaults = {}
+            self.ticked_ids = set()
             self.list.clear_filters()
         if detail is None:
             return
@@ -509,7 +516,8 @@ class ChartersPage(Page):
         )
 
     def build_signatory_menu(self, signatory: SignatoryLine) -> QMenu:
-        go, last = self.context.go_to, signatory.signature
+        go = self.context.go_to
+        last = signatory.signature
         ids = (signatory.id,)
         is_to_sign = signatory.is_counted and not signatory.is_signatory
         signing: list[MenuItem] = (
@@ -590,7 +598,9 @@ class ChartersPage(Page):
 
     def export(self) -> None:
         """Ask for a file and export the published signatories as HTML, JSON or a spreadsheet."""
-        charter, title, documents = self.charter, _("Export for the website…"), self._documents
+        charter = self.charter
+        title = _("Export for the website…")
+        documents = self._documents
         kinds = ((_("Web page"), "*.html"), (_("Website data"), "*.json"), *get_spreadsheet_file_types())
         if target := self.context.ask_save(self, title, safe_file_name(f"{charter.title}.html"), kinds):
             write_file(

@@ -118,8 +118,10 @@ class SignatoryInspector(Inspector):
 
     def __init__(self) -> None:
         super().__init__(SIDE_PANEL_WIDTH, can_enlarge=False)
-        self._avatar, self.state = Avatar(size=40, square=True), Pill()
-        self.name, self._about = ElidedLabel("", "title"), ElidedLabel("", "small")
+        self._avatar = Avatar(size=40, square=True)
+        self.state = Pill()
+        self.name = ElidedLabel("", "title")
+        self._about = ElidedLabel("", "small")
         self._request_label = label("", "small", wrap=True)
         self.sign_button = button("", "primary", icon="sign")
         self.more = icon_button("more", _("Other actions"), kind="secondary")
@@ -129,7 +131,8 @@ class SignatoryInspector(Inspector):
             row(self.state, (self._request_label, 1)),
             row(self.sign_button, KeyCap("Return"), None, self.more, spacing=6),
         )
-        self._signatures, section = column(spacing=10), SidePanelSection(_("Signatures given"))
+        self._signatures = column(spacing=10)
+        section = SidePanelSection(_("Signatures given"))
         section.add(self._signatures)
         self.panel.add_section(top, rule=False)
         self.panel.add_section(section)

@@ -68,7 +68,8 @@ def write_accounting_table(
     target: Target, accounts: PeriodAccounts, table: AccountingTable, head: Letterhead, progress: Progress | None = None
 ) -> int:
     """Write an accounting table as a PDF with its period, date and totals; return the number of pages."""
-    code, rows = accounts.association.currency, [*table.rows, table.build_totals_row()]
+    code = accounts.association.currency
+    rows = [*table.rows, table.build_totals_row()]
     numeric_columns = {index for row in rows for index, cell in enumerate(row) if isinstance(cell, (int, Decimal))}
     columns = (
         PdfColumn(title=title, width=width, align=Align.RIGHT if index in numeric_columns else Align.LEFT)
@@ -100,13 +101,15 @@ class AccountantArchive:
         originals: Iterable[tuple[str, bytes]],
         receipts: Iterable[tuple[str, bytes]] = (),
     ) -> None:
-        self._accounts, self._head = accounts, head
+        self._accounts = accounts
+        self._head = head
         self._folder = safe_file_name(_("Original statements"))
         self._originals = {
             f"{self._folder}/{safe_file_name(f'{rank:02} {name}')}": content
             for rank, (name, content) in enumerate(originals, start=1)
         }
-        self._statement_count, receipts_folder = len(self._originals), safe_file_name(_("Supporting documents"))
+        self._statement_count = len(self._originals)
+        receipts_folder = safe_file_name(_("Supporting documents"))
         self._originals |= {f"{receipts_folder}/{safe_file_name(name)}": content for name, content in receipts}
         chosen = {piece: table for piece, table in build_accounting_tables(accounts).items() if piece in pieces}
         self._tables = {get_export_file_name(accounts, piece, table): table for piece, table in chosen.items()}
@@ -122,7 +125,8 @@ class AccountantArchive:
 
         Raises ``OperationCancelledError`` or ``InfrastructureError``.
         """
-        buffer, stamp = io.BytesIO(), (*self._accounts.today.timetuple()[:3], 12, 0, 0)
+        buffer = io.BytesIO()
+        stamp = (*self._accounts.today.timetuple()[:3], 12, 0, 0)
         names = (*self.names, *self._originals)
         with zipfile.ZipFile(buffer, "w") as archive:
             for done, name in enumerate(names):
@@ -136,7 +140,9 @@ class AccountantArchive:
     def _render_file(self, name: str, folder: Path, progress: Progress) -> bytes:
         if name in self._originals:
             return self._originals[name]
-        accounts, table, pdf = self._accounts, self._tables.get(name), io.BytesIO()
+        accounts = self._accounts
+        table = self._tables.get(name)
+        pdf = io.BytesIO()
         if table is None:
             write_summary(pdf, self._build_cover_page())
         elif name.endswith(".txt"):
@@ -158,7 +164,8 @@ class AccountantArchive:
         return pdf.getvalue()
 
     def _build_cover_page(self) -> SectionedSummaryContent:
-        accounts, code = self._accounts, self._accounts.association.currency
+        accounts = self._accounts
+        code = self._accounts.association.currency
         amount = PdfColumn(title=_("Total"), width=2.2, align=Align.RIGHT)
         content_rows = [(name, table.detail, format_money(table.total, code)) for name, table in self._tables.items()]
         if files := self._statement_count:

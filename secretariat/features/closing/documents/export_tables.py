@@ -220,8 +220,10 @@ def _build_dues_table(accounts: PeriodAccounts) -> AccountingTable:
 
 
 def _build_owed_table(accounts: PeriodAccounts) -> AccountingTable:
-    last_on, count = accounts.span.last_on, len(accounts.owed)
-    on, has_bills = min(last_on, accounts.today), any(row.balance < 0 for row in accounts.owed)
+    last_on = accounts.span.last_on
+    count = len(accounts.owed)
+    on = min(last_on, accounts.today)
+    has_bills = any(row.balance < 0 for row in accounts.owed)
     return AccountingTable(
         title=_("Owed on {date}", date=format_date(last_on)),
         detail=ngettext("{count} line, the oldest debt first", "{count} lines, the oldest debt first", count),
@@ -316,7 +318,8 @@ def _build_deposit_slips_table(accounts: PeriodAccounts) -> AccountingTable:
 
 
 def _build_bank_lines_table(accounts: PeriodAccounts) -> AccountingTable:
-    count, waiting = len(accounts.lines), sum(line.is_waiting for line in accounts.lines)
+    count = len(accounts.lines)
+    waiting = sum(line.is_waiting for line in accounts.lines)
     detail = ngettext("{count} matched line", "{count} matched lines", count)
     if waiting:
         detail = ngettext("{count} line, unmatched", "{count} lines, {some} unmatched", count, some=waiting)

@@ -53,7 +53,8 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
     Without ``span``, uses last year while it awaits closing, otherwise this year. A locked period keeps the basis that
     it had when it was locked.
     """
-    association, locks = load_association_detail(session), load_active_locks(session)
+    association = load_association_detail(session)
+    locks = load_active_locks(session)
     this_year = compute_membership_period(association.year_kind, association.year_start_month, today)
     years = list_years_since(
         load_first_date(session) or today, AccountingPeriod(this_year.starts_on, this_year.ends_on)
@@ -63,9 +64,11 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
     year = compute_membership_period(association.year_kind, association.year_start_month, span.first_on)
     lock = next((lock for lock in locks if lock.until >= span.last_on), None)
     basis = load_period_basis(session, span.last_on)
-    numbers, members = load_account_numbers(session), load_member_names(session)
+    numbers = load_account_numbers(session)
+    members = load_member_names(session)
     entries = JournalBuilder(session, numbers, members).build(basis, span)
-    dues, payments = list_period_dues(session, members, span), list_period_payments(session, members, span)
+    dues = list_period_dues(session, members, span)
+    payments = list_period_payments(session, members, span)
     figures = _hash_entries(entries)
 
     def is_outdated(export: AccountantExport) -> bool:

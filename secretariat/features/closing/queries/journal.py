@@ -57,7 +57,9 @@ class JournalBuilder:
     def __init__(
         self, session: Session, numbers: Mapping[LedgerAccount, str], members: Mapping[int, tuple[str, str]]
     ) -> None:
-        self._session, self._numbers, self._members = session, numbers, members
+        self._session = session
+        self._numbers = numbers
+        self._members = members
         accounts = session.scalars(select(Account)).all()
         self._cash_ids = {account.id for account in accounts if account.kind is AccountKind.CASH}
         self._own_numbers = {
@@ -132,7 +134,8 @@ class JournalBuilder:
 
     def _build_label(self, entry: BookEntry) -> str:
         """Join the user's own words, or else what is paid, with the person and the numbers of the invoices."""
-        subjects, invoice_numbers = [], []
+        subjects = []
+        invoice_numbers = []
         name = self._members[entry.party_id][1] if entry.party_id else entry.name
         for posting in entry.postings:
             receivable_id = posting.receivable_id or 0

@@ -62,7 +62,8 @@ def load_member_names(session: Session) -> MemberNames:
 
 def list_period_dues(session: Session, members: MemberNames, span: AccountingPeriod) -> tuple[PeriodDueRow, ...]:
     """List the dues that were owed, called or changed in a period, in order of call."""
-    before, after = BalanceSql(Due, span.day_before), BalanceSql(Due, span.last_on)
+    before = BalanceSql(Due, span.day_before)
+    after = BalanceSql(Due, span.last_on)
     earlier = before.select(Due.id, before.balance, before.paid).where(Due.called_on <= span.day_before)
     amounts_before = {id_: (balance + paid, max(balance, ZERO)) for id_, balance, paid in session.execute(earlier)}
     query = (
@@ -75,7 +76,8 @@ def list_period_dues(session: Session, members: MemberNames, span: AccountingPer
     rows = []
     for id_, reference, due_on, label, year, party_id, balance, paid in session.execute(query):
         called_before, owed_before = amounts_before.get(id_, (ZERO, ZERO))
-        called, owed = balance + paid - called_before, max(balance, ZERO)
+        called = balance + paid - called_before
+        owed = max(balance, ZERO)
         if owed_before or owed or called:
             rows.append(
                 PeriodDueRow(

@@ -135,7 +135,8 @@ def load_person_choices(session: Session, kept_ids: Sequence[int] = ()) -> tuple
     Merged and erased people are left out, except ``kept_ids``, whom the records being edited already name.
     """
     gone_ids = select(PartyMerge.absorbed_id).union(select(Erasure.party_id).where(Erasure.party_id.is_not(None)))
-    person, organisation = alias(Party, "person"), alias(Party, "organisation")
+    person = alias(Party, "person")
+    organisation = alias(Party, "organisation")
     query = (
         select(person.id, person.name, organisation.id, organisation.name)
         .outerjoin(Contact, (Contact.person_id == person.id) & Contact.until.is_(None))
@@ -184,8 +185,10 @@ def propose_officers(session: Session) -> tuple[tuple[MandateFunction, int], ...
 
 @cache_statement
 def _build_mandates_query(body_id: int | None) -> Query:
-    person, organisation = alias(Party, "person"), alias(Party, "organisation")
-    before, former = alias(Mandate, "before"), alias(Party, "former")
+    person = alias(Party, "person")
+    organisation = alias(Party, "organisation")
+    before = alias(Mandate, "before")
+    former = alias(Party, "former")
     query = (
         select(
             Mandate,

@@ -49,10 +49,8 @@ class MandateEditor(FormPanel):
         self._dated_body_ids: set[int] = set()
         self.person = build_person_picker()
         self._kinds: dict[int, CommitteeKind] = {}
-        self.body, self.function = (
-            ComboField([(None, "")]),
-            ComboField([(function, _(function.label)) for function in MandateFunction]),
-        )
+        self.body = ComboField([(None, "")])
+        self.function = ComboField([(function, _(function.label)) for function in MandateFunction])
         form = FormWidget()
         form.add("body_id", _("Member of"), self.body)
         form.add("person", _("Person"), self.person, required=True)
@@ -96,7 +94,8 @@ class MandateEditor(FormPanel):
         today: date,
     ) -> None:
         """Open the form for a mandate or, if ``mandate`` is None, for a new one in the committee ``body_id``."""
-        self._mandate, self._today = mandate, today
+        self._mandate = mandate
+        self._today = today
         self._dated_body_ids = find_dated_committees(mandates)
         self._kinds = {body.id: body.kind for body in committees}
         self.body.set_options([(body.id, body.name) for body in committees])

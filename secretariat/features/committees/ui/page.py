@@ -119,7 +119,8 @@ class CommitteeOverviewPage(QWidget):
             if change.is_late
             else ngettext("{count} day left.", "{count} days left.", change.days_left)
         )
-        target, rolled = change.deadline.target, change.deadline.rolled
+        target = change.deadline.target
+        rolled = change.deadline.rolled
         moved = (
             ""
             if target == rolled
@@ -391,7 +392,8 @@ class CommitteesPage(MandatesPage):
 
     @needs(Permission.SECRETARIAT)
     def _declare(self, change: DeclarationRow) -> None:
-        service, changed_on = self._app.committees, change.changed_on
+        service = self._app.committees
+        changed_on = change.changed_on
         self._ask_past_day(
             _("Declared to the prefecture"),
             _("Declared on"),

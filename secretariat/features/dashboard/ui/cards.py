@@ -160,7 +160,8 @@ class KeyFigureCard(KeyFigureButton):
                 return bars
             case ShareChart():
                 parts = [BarPart(value=share.value, token=share.token, text=share.text) for share in chart.shares]
-                bar, self.legend = StackBar(), Legend()
+                bar = StackBar()
+                self.legend = Legend()
                 bar.set_parts(parts, total=chart.total, mark=chart.mark, sentence=chart.description)
                 self.legend.set_parts([part for part in parts if part.text])
                 return wrap_layout(column(None, bar, self.legend, None, spacing=4))

@@ -45,7 +45,8 @@ class FirstStepsCard(Panel):
         """Replace the steps. Without any, the card is hidden."""
         if tuple(steps) == self.steps:
             return
-        self.steps, self.buttons = tuple(steps), {}
+        self.steps = tuple(steps)
+        self.buttons = {}
         clear_layout(self._rows)
         for step in steps:
             mark = ThemedIcon("checkcircle", "ok", 18) if step.is_done else ThemedIcon(step.icon, "text2", 18)

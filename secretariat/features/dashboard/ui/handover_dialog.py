@@ -29,7 +29,8 @@ class HandoverDialog(ModalDialog):
 
     def __init__(self, window: QWidget, context: UiContext) -> None:
         super().__init__(window, _("Hand over"), size=QSize(640, 520 if context.opened.users.users else 460))
-        self._window, self._context = window, context
+        self._window = window
+        self._context = context
         app = context.opened
         self._is_shared = is_shared(app)
         if self._is_shared:
@@ -88,7 +89,9 @@ class HandoverDialog(ModalDialog):
             return
         if (parent := ask_folder(self, _("Choose where to save the folder"))) is None:
             return
-        app, message, successor = self._context.opened, self._message(), self._successor().strip()
+        app = self._context.opened
+        message = self._message()
+        successor = self._successor().strip()
         self.submit_button.setEnabled(False)
         job = act(
             self._context,

@@ -184,7 +184,8 @@ class HomePage(Page):
     # Loading and display
 
     def _create_queries(self) -> None:
-        features, settings = self.context.features, self.context.settings
+        features = self.context.features
+        settings = self.context.settings
         self._queries: list[LiveQuery] = []
         self._is_sending = False
         self._sending_timer = make_debounce_timer(self, _SENDING_PAUSE_MS, self._reload_after_sending)
@@ -239,7 +240,8 @@ class HomePage(Page):
                 query.reload_if_stale()
 
     def _are_first_steps_wanted(self) -> bool:
-        app, hidden = self.context.app, self.context.settings.ui.get(_STEPS_HIDDEN_KEY, ())
+        app = self.context.app
+        hidden = self.context.settings.ui.get(_STEPS_HIDDEN_KEY, ())
         return app is not None and not app.store.is_read_only and app.store.target not in hidden
 
     def _show_first_steps(self, steps: Sequence[FirstStep]) -> None:
@@ -280,7 +282,8 @@ class HomePage(Page):
         self._show_greeting(today)
         self.header.set_subtitle(f"{self.header.subtitle.text()} · {format_last_backup(backups, today)}")
         self.header.subtitle.setToolTip(format_backup_status(backups))
-        store, settings = self.context.app.store, self.context.settings.ui
+        store = self.context.app.store
+        settings = self.context.settings.ui
         first_used_on = _parse_iso_date(
             settings.setdefault("first_used", {}).setdefault(store.target, today.isoformat())
         )

@@ -111,7 +111,8 @@ def list_debts(context: CommandContext, arguments: Any) -> None:
     """Print the unpaid dues of all years, then the unpaid places and sales, as of a date, today by default."""
     app = context.app
     on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
-    dues, others = app.dues.debts(on), app.dues.other_debts(on)
+    dues = app.dues.debts(on)
+    others = app.dues.other_debts(on)
     rows = (*dues, *others)
     if arguments.json:
         echo_json_rows(
@@ -363,7 +364,8 @@ def find_due_by_reference(app: Application, reference: str) -> DueRow:
 
 
 def _echo_due(app: Application, reference: str) -> None:
-    row, currency_code = find_due_by_reference(app, reference), app.association.detail().currency
+    row = find_due_by_reference(app, reference)
+    currency_code = app.association.detail().currency
     echo(
         _(
             "{reference}: {called} requested, {balance} left, due on {date}.",

@@ -64,7 +64,8 @@ def add_commands(commands: Any) -> None:
 
 def list_payments(context: CommandContext, arguments: Any) -> None:
     """Print the payments, newest first, with the dues that they settle."""
-    rows, currency_code = context.app.dues.payments(), context.app.association.detail().currency
+    rows = context.app.dues.payments()
+    currency_code = context.app.association.detail().currency
     if arguments.json:
         echo_json_rows(rows, _JSON_KEYS)
         return
@@ -88,7 +89,8 @@ def allocate_payment(context: CommandContext, arguments: Any) -> None:
     """Allocate a payment's remaining credit to the given dues, oldest first."""
     from secretariat.features.dues.queries.other_debts import build_charge  # « --help » must not load the database
 
-    app, row = context.app, find_payment_by_number(context.app, arguments.number)
+    app = context.app
+    row = find_payment_by_number(context.app, arguments.number)
     others = {debt.reference: debt for debt in app.dues.other_debts() if debt.reference in arguments.references}
     debtor_ids = {find_due_by_reference(app, text).party_id for text in arguments.references if text not in others}
     dues = [due for party_id in debtor_ids for due in app.dues.payment_draft(party_id).dues]
@@ -100,7 +102,8 @@ def allocate_payment(context: CommandContext, arguments: Any) -> None:
 
 def assign_payment(context: CommandContext, arguments: Any) -> None:
     """Attribute a payment to the given member."""
-    app, row = context.app, find_payment_by_number(context.app, arguments.number)
+    app = context.app
+    row = find_payment_by_number(context.app, arguments.number)
     party_id = find_member_id(app, arguments.member)
     app.dues.assign_payment(AssignPayment(id=row.id, version=row.version, party_id=party_id))
     _echo_payment(app, arguments)
@@ -108,7 +111,8 @@ def assign_payment(context: CommandContext, arguments: Any) -> None:
 
 def record_cheque_deposit(context: CommandContext, arguments: Any) -> None:
     """Record that a cheque was deposited without a deposit slip from this program."""
-    app, row = context.app, find_payment_by_number(context.app, arguments.number)
+    app = context.app
+    row = find_payment_by_number(context.app, arguments.number)
     banked_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
     app.dues.mark_cheque_deposited(RecordChequeDeposit(id=row.id, version=row.version, banked_on=banked_on))
     _echo_payment(app, arguments)
@@ -116,7 +120,8 @@ def record_cheque_deposit(context: CommandContext, arguments: Any) -> None:
 
 def cancel_payment(context: CommandContext, arguments: Any) -> None:
     """Cancel a payment, so that its dues are owed again."""
-    app, row = context.app, find_payment_by_number(context.app, arguments.number)
+    app = context.app
+    row = find_payment_by_number(context.app, arguments.number)
     ended_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
     fields = {
         "reason": arguments.reason,
@@ -130,7 +135,8 @@ def cancel_payment(context: CommandContext, arguments: Any) -> None:
 
 def refund_credit(context: CommandContext, arguments: Any) -> None:
     """Record that part or all of a payment's credit was refunded."""
-    app, row = context.app, find_payment_by_number(context.app, arguments.number)
+    app = context.app
+    row = find_payment_by_number(context.app, arguments.number)
     refunded_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
     amount = parse_amount(arguments.amount, get_currency(app.association.detail().currency))
     app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=amount, refunded_on=refunded_on))
@@ -139,7 +145,8 @@ def refund_credit(context: CommandContext, arguments: Any) -> None:
 
 def give_credit(context: CommandContext, arguments: Any) -> None:
     """Turn all of a payment's credit into a gift."""
-    app, row = context.app, find_payment_by_number(context.app, arguments.number)
+    app = context.app
+    row = find_payment_by_number(context.app, arguments.number)
     if not row.credit:
         raise NotFoundError(N_("Payment {number} is already fully used."), number=row.number)
     given_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
@@ -161,7 +168,8 @@ def find_payment_by_number(app: Application, number: str) -> PaymentRow:
 
 def _echo_payment(app: Application, arguments: Any, message: str = "") -> None:
     """Print the payment's current allocation, or ``message`` if given."""
-    row, currency_code = find_payment_by_number(app, arguments.number), app.association.detail().currency
+    row = find_payment_by_number(app, arguments.number)
+    currency_code = app.association.detail().currency
     if arguments.json:
         echo_json_rows([row], _JSON_KEYS)
         return
@@ -201,7 +209,8 @@ def add_deposit_slip_commands(commands: Any) -> None:
 
 def list_deposit_slips(context: CommandContext, arguments: Any) -> None:
     """Print the deposit slips and the total of the cheques still to deposit."""
-    rows, waiting = context.app.dues.deposit_slips(), context.app.dues.undeposited_cheques()
+    rows = context.app.dues.deposit_slips()
+    waiting = context.app.dues.undeposited_cheques()
     if arguments.json:
         echo_json_rows(rows, "number deposited_on account cheques=cheque_count total cancelled_on matched=is_matched")
         return
@@ -253,7 +262,8 @@ def create_deposit_slip(context: CommandContext, arguments: Any) -> None:
 
 def print_deposit_slip(context: CommandContext, arguments: Any) -> None:
     """Write the two copies of a deposit slip as a PDF."""
-    app, target = context.app, check_document_path(arguments.target, ending=".pdf")
+    app = context.app
+    target = check_document_path(arguments.target, ending=".pdf")
     app.dues.write_deposit_slip(_find_deposit_slip(app, arguments.number).id, target, app.association.logo())
     echo_saved(target, as_json=arguments.json)
 

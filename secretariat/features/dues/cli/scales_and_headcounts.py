@@ -105,8 +105,10 @@ def add_scale(context: CommandContext, arguments: Any) -> None:
         format_forecast_total,
     )
 
-    app, detail = context.app, context.app.dues.scale_detail()
-    latest, new_lines = next(iter(detail.scales), None), _parse_scale_lines(detail, arguments.lines)
+    app = context.app
+    detail = context.app.dues.scale_detail()
+    latest = next(iter(detail.scales), None)
+    new_lines = _parse_scale_lines(detail, arguments.lines)
     changed_category_ids = {line.category_id for line in new_lines}
     unchanged_lines = [
         line for line in (latest.lines if latest else ()) if line.category_id not in changed_category_ids
@@ -150,7 +152,8 @@ def _parse_scale_lines(detail: ScaleDetail, specs: Iterable[str]) -> list[ScaleL
         if match is None or category is None:
             message = N_("“{text}” must give a category and its amount. The categories are: {names}.")
             raise NotFoundError(message, text=spec, names=", ".join(candidate.name for candidate in detail.categories))
-        amount, first = parse_amount(match[3], get_currency(detail.currency)), int(match[2] or 0)
+        amount = parse_amount(match[3], get_currency(detail.currency))
+        first = int(match[2] or 0)
         lines.append(ScaleLineRow(category_id=category.id, category=category.name, from_headcount=first, amount=amount))
     lines.sort(key=lambda line: (line.category_id, line.from_headcount))
     for index, following in enumerate(lines[1:]):

@@ -50,7 +50,8 @@ class DepositSlipContent:
 
 def write_deposit_slip(target: Target, deposit_slip: DepositSlipContent, *, invariant: bool = False) -> int:
     """Write a deposit slip's copies, each on a new page, and return the page count. Raises ``PdfWriteError``."""
-    head, pages = deposit_slip.letterhead, 0
+    head = deposit_slip.letterhead
+    pages = 0
     with create_pdf(target, title=deposit_slip.title, author=head.name, invariant=invariant) as pdf:
         for copy in deposit_slip.copies:
             top = build_heading_strips(deposit_slip.title, (copy.name,), wide=TEXT_WIDTH)
@@ -89,7 +90,8 @@ def build_deposit_slip_document(
     The association's copy also says what each cheque pays. An unknown account number is left blank to be filled in
     by hand.
     """
-    unit, account = get_currency(association.currency), deposit_slip.account or association.iban
+    unit = get_currency(association.currency)
+    account = deposit_slip.account or association.iban
     rows = [
         (
             str(rank),

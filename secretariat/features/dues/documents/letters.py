@@ -106,7 +106,8 @@ class DuesCallLetters(DebtLetters):
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Add the due's year, amount, period, headcount, reduction and arrears to the template values."""
-        debtor, due = self.debtors[addressee.party_id], self._get_due(addressee)
+        debtor = self.debtors[addressee.party_id]
+        due = self._get_due(addressee)
         count = due.headcount if due.bracket else 0
         enrollees = self.enrollees.get(due.id, ())
         due_on = due.due_on
@@ -210,7 +211,8 @@ class CorrectionLetters(DuesCallLetters):
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Add the amount before correction, the balance, credit and lateness to the template values."""
-        due, credit = self._get_due(addressee), self.credits.get(addressee.party_id)
+        due = self._get_due(addressee)
+        credit = self.credits.get(addressee.party_id)
         last = due.corrections[-1]
         change = sum(line.amount for line in due.corrections if line.reason == last.reason)  # tax included
         return {

@@ -90,7 +90,8 @@ def parse_headcount_answers(
             continue
         count = _parse_count(text)
         if name.isdecimal() and not number:
-            name, number = "", name
+            number = name
+            name = ""
         label = " · ".join(filter(None, (name or number or _("line {line}", line=line), text if count is None else "")))
         row = DueHeadcountRow(
             id=-line, name=label, search_key=search_key(label), declared=count, outcome=HeadcountOutcome.UNKNOWN

@@ -66,10 +66,13 @@ def infer_column_years(headers: Sequence[str]) -> list[str]:
     header_years = [match[0] if (match := YEAR_PATTERN.search(header)) else "" for header in headers]
     plain = [split_header_words(YEAR_PATTERN.sub("", header)) for header in headers]
     year_follows = bool(header_years) and not header_years[0] and bool(header_years[-1])
-    years, year, last_title = [], "" if year_follows else next(filter(None, header_years), ""), None
+    years = []
+    year = "" if year_follows else next(filter(None, header_years), "")
+    last_title = None
     for index in reversed(range(len(header_years))) if year_follows else range(len(header_years)):
         if header_years[index]:
-            year, last_title = header_years[index], plain[index]
+            year = header_years[index]
+            last_title = plain[index]
         elif plain[index] == last_title:
             year = ""
         years.append(year)
@@ -98,7 +101,8 @@ _NO_TEXT = """
 _RECEIVED, _DUES, _BALANCE, _NEUTRAL = (
     frozenset(text.split()) for text in (_RECEIVED_TEXT, _DUES_TEXT, _BALANCE_TEXT, _NEUTRAL_TEXT)
 )
-_YES, _NO = YES_WORDS.union(_YES_TEXT.split()), NO_WORDS.union(_NO_TEXT.split())
+_YES = YES_WORDS.union(_YES_TEXT.split())
+_NO = NO_WORDS.union(_NO_TEXT.split())
 _NOT_YET = NO_WORDS | {"non paye", "non regle", "en attente"}
 _PRICES = frozenset(("montant", "somme", "tarif"))
 _METHODS = {
@@ -143,7 +147,9 @@ _EARLY_RENEWAL = timedelta(days=122)  # clubs take the next season's dues from t
 _NAMED_EARLY_RENEWAL = timedelta(days=184)
 _ZEROS = re.compile(r"(?<=[.,]\d\d)00+$")  # « 30.00000000 », as databases write it
 _EXEMPT = re.compile(r"(?:exoner|exempt|dispens|gratuit|offert|waived)[a-z]*(?:\(e\))?(?: de cotisation| ?\(\D*\))?")
-_PAID, _UNPAID, _NOTHING_OWED = "paid", "unpaid", "exempt"
+_PAID = "paid"
+_UNPAID = "unpaid"
+_NOTHING_OWED = "exempt"
 PAYMENT_CHOICES = (
     ValueChoice(_PAID, N_("Paid in full")),
     ValueChoice(_UNPAID, N_("Not paid")),
@@ -228,7 +234,10 @@ class DuesColumns:
             club_year: The running year of an association of persons, whose list is about it unless it says otherwise.
             named_year: The season that the user named. It outranks the title of the list, not a column's own year.
         """
-        self._campaigns, self._currency, self._today, self._club_year = campaigns, currency, today, club_year
+        self._campaigns = campaigns
+        self._currency = currency
+        self._today = today
+        self._club_year = club_year
         titles = (
             expand_short_years(DATE_PATTERN.sub("", text)) if club_year else DATE_PATTERN.sub("", text)
             for text in (table.title, table.sheet)
@@ -483,9 +492,11 @@ class DuesColumns:
 
     def _resolve_year(self, year_text: str, paid_on: date | None) -> int:
         """Return the campaign year from the text, else the payment date, else today; 0 if none matches."""
-        campaigns, club = self._campaigns, self._club_year
+        campaigns = self._campaigns
+        club = self._club_year
         if match := YEAR_PATTERN.search(year_text):
-            first, last = int(match[1]), int(match[2] or 0)
+            first = int(match[1])
+            last = int(match[2] or 0)
             if last:
                 return next((campaign.year for campaign in campaigns if get_year_span(campaign) == (first, last)), 0)
             year = next((campaign.year for campaign in campaigns if campaign.year == first), 0)
@@ -672,7 +683,8 @@ class DuesColumns:
             return None
         words = [word for word in split_header_words(f"{match[1]} {match[3]}") if word not in ("en", "par", "le")]
         text = " ".join(word for word in words if word not in _YES)
-        amount, method = self._parse_flag_or_amount(match[2]), _parse_method(text)
+        amount = self._parse_flag_or_amount(match[2])
+        method = _parse_method(text)
         if not isinstance(amount, Decimal) or (text and not method):
             return None
         return tuple(filter(None, (amount, method, match[4] and self._parse_date_cell(match[4]))))

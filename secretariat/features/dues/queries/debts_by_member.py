@@ -45,10 +45,8 @@ _NEWCOMER_PERIOD = timedelta(days=14)
 
 def load_debts_detail(session: Session, on: date) -> DebtsDetail:
     """Load each debtor's balance and next reminder as of a date, in a constant number of queries."""
-    all_debtors, bounced_emails = (
-        load_debtors(session, on, load_unpaid_dues(session, on), checks_bank=True),
-        load_bounced_addresses(session),
-    )
+    all_debtors = load_debtors(session, on, load_unpaid_dues(session, on), checks_bank=True)
+    bounced_emails = load_bounced_addresses(session)
     credit_by_party = {
         party_id: sum((credit.amount for credit in allocations), ZERO)
         for party_id, allocations in load_credits(session).items()
@@ -100,7 +98,8 @@ def _build_debt_row(
     credit_by_party: Mapping[int, Decimal],
     newcomer_ids: Container[int],
 ) -> DebtRow:
-    reader, late = debtor.reader, replace(debtor, dues=tuple(due for due in debtor.dues if due.overdue))
+    reader = debtor.reader
+    late = replace(debtor, dues=tuple(due for due in debtor.dues if due.overdue))
     since = (late if late.dues else debtor).since
     reminded = list_reminder_dates(debtor.reminder_history, (late if late.dues else debtor).late_after)
     level = debtor.cycle.get_next_level(len(reminded))

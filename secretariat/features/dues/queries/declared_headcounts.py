@@ -37,7 +37,8 @@ def load_headcount_detail(session: Session, campaign: CampaignRow | None, on: da
         return HeadcountDetail(
             campaign=None, counted_on=on, is_open=False, lines={}, currency=load_currency(session).code
         )
-    detail, in_campaign = _load_empty_detail(session, campaign, on), Due.campaign_id == campaign.id
+    detail = _load_empty_detail(session, campaign, on)
+    in_campaign = Due.campaign_id == campaign.id
     ledger = DuesBalanceSql(on, in_campaign)
     called = session.scalar(ledger.select_dues(func.sum(ledger.amount, type_=Cents)).where(is_due_active(on)))
     return replace(

@@ -129,7 +129,8 @@ def load_held_cheques(session: Session) -> tuple[HeldCheque, ...]:
     balances = load_open_balances(session, {part[2] for part in parts if part[2]})
     cheques: dict[int, HeldCheque] = {}
     for payment, name, due_id, amount, party_id in parts:
-        previous, balance = cheques.get(payment.id), balances.get(due_id, ZERO)
+        previous = cheques.get(payment.id)
+        balance = balances.get(due_id, ZERO)
         balances[due_id] = max(balance - amount, ZERO)
         cheques[payment.id] = copy_fields(
             HeldCheque,

@@ -197,7 +197,8 @@ def load_due_rows(
         _is_changed,
     ) in records:
         is_cancelled = cancelled_on is not None and cancelled_on <= on
-        lines, parts = changes.get(id_, ()), instalments.get(id_, ())
+        lines = changes.get(id_, ())
+        parts = instalments.get(id_, ())
         balance = ZERO if is_cancelled else amount - received
         held = min(cheques_total, balance) if balance > 0 else ZERO
         term = find_next_due_date(parts, balance - held, due_on)

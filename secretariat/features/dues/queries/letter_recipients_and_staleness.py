@@ -83,11 +83,9 @@ def load_debtors(
     for due in dues:
         owed.setdefault(due.party_id, []).append(due)
     letters = _load_reminder_history(session, (REMINDER, NOTICE))
-    departures, cycle, bounces = (
-        _load_departure_dates(session),
-        load_reminder_schedule(session),
-        _load_bounced_payments(session, on),
-    )
+    departures = _load_departure_dates(session)
+    cycle = load_reminder_schedule(session)
+    bounces = _load_bounced_payments(session, on)
     debtors = (
         Debtor(
             reader=reader,
@@ -130,7 +128,8 @@ def load_other_debtors(session: Session, on: date, debts: Iterable[DueRow]) -> t
         owed.setdefault(debt.party_id, []).append(debt)
     if not owed:
         return ()
-    letters, bank_dates = _load_reminder_history(session, (OTHER_REMINDER,)), _load_bank_dates(session)
+    letters = _load_reminder_history(session, (OTHER_REMINDER,))
+    bank_dates = _load_bank_dates(session)
     cycle = replace(load_reminder_schedule(session), after=timedelta(), count=2)
     bounces = _load_bounced_payments(session, on)
     readers = _load_readers(session, on, {key: (rows[0].name, rows) for key, rows in owed.items()})
@@ -226,7 +225,8 @@ def load_payers(
     ids_by_party: dict[int, tuple[set[int], set[int]]] = {}
     stand_in_ids: dict[PayerKey, int] = {}
     for allocation in allocations:
-        payment, due = payments[allocation.payment_id], dues.get(allocation.receivable_id or 0)
+        payment = payments[allocation.payment_id]
+        due = dues.get(allocation.receivable_id or 0)
         party_ids = [payment.party_id]
         if payment.party_id is None and payment.name and payment.parts:
             party_ids = [stand_in_ids.setdefault(get_payer_key(None, payment.name), -payment.id)]

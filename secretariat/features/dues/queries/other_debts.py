@@ -67,7 +67,8 @@ def load_other_debts(
         .where(ledger.amount > 0, (ledger.amount > ledger.paid) | Receivable.id.in_(settled))
         .order_by(due_date, Receivable.id)
     )
-    rows, stand_in_ids = [], dict[str, int]()
+    rows = []
+    stand_in_ids = dict[str, int]()
     for row in session.execute(query):
         debt, party_name, sort_key, due_on, amount, paid, cheques_total, last_paid_on, kept_until, member_number = row
         held = min(cheques_total, max(amount - paid, ZERO))

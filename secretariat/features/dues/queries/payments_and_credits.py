@@ -70,7 +70,8 @@ from secretariat.features.members.models import Guardianship, HouseholdMember, M
 from secretariat.features.members.queries.households import load_housemates
 from secretariat.features.members.rules.age import is_adult
 
-_MAX_BANKS, _RECENT_PAYMENT_COUNT = 12, 2_000
+_MAX_BANKS = 12
+_RECENT_PAYMENT_COUNT = 2_000
 _PAYMENT_COLUMNS = (
     Payment.id,
     Payment.version,
@@ -179,7 +180,8 @@ def load_payment_rows(
     ``waiting`` holds the ids of the cheques to flag as awaiting deposit. Runs five SQL statements.
     """
     currency = load_currency(session)
-    slip, payment = alias(DepositSlip, "slip"), alias(Payment, "original")
+    slip = alias(DepositSlip, "slip")
+    payment = alias(Payment, "original")
     guardian = alias(Party, "guardian")
     query = (
         select(*_PAYMENT_COLUMNS, Party.name, Party.sort_key, slip.number, Party.born_on, guardian.name)
@@ -203,7 +205,8 @@ def load_payment_rows(
     reversals = select(Reversal.payment_id, Reversal.paid_on)
     if ids is not None:
         reversals = reversals.where(Reversal.payment_id.in_(ids))
-        query, parts = query.where(Payment.id.in_(ids)), parts.where(is_of_payments(ids))
+        query = query.where(Payment.id.in_(ids))
+        parts = parts.where(is_of_payments(ids))
         numbers = numbers.where(Membership.party_id.in_(select(Payment.party_id).where(Payment.id.in_(ids))))
         refunded = refunded.where(Refund.payment_id.in_(ids))
     refunds: dict[int | None, tuple[RefundRow, ...]] = {}
@@ -213,13 +216,16 @@ def load_payment_rows(
     amounts_by_payment: dict[int, dict[tuple[Any, ...], Decimal]] = {}
     credits: dict[int, Decimal] = {}
     for split in session.execute(parts.order_by(Split.id)):
-        payment_id, amount, names = split[0], split[1], split[2:]
+        payment_id = split[0]
+        amount = split[1]
+        names = split[2:]
         if names[0] is ReceivableKind.CREDIT:
             credits[payment_id] = credits.get(payment_id, ZERO) + amount
         else:
             amounts = amounts_by_payment.setdefault(payment_id, {})
             amounts[names] = amounts.get(names, ZERO) + amount
-    number_of, reversed_on = dict(session.execute(numbers).all()), dict(session.execute(reversals).all())
+    number_of = dict(session.execute(numbers).all())
+    reversed_on = dict(session.execute(reversals).all())
     rows = []
     for (
         id_,

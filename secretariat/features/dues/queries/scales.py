@@ -54,7 +54,8 @@ def load_scale_reductions(session: Session) -> dict[int, tuple[Reduction, ...]]:
 
 def load_scale_rows(session: Session) -> tuple[ScaleRow, ...]:
     """Load all dues scales, newest first, in four SQL statements."""
-    lines, rules = load_scale_lines(session), load_scale_reductions(session)
+    lines = load_scale_lines(session)
+    rules = load_scale_reductions(session)
     years: dict[int, list[int]] = {}
     uses = select(Campaign.scale_id, Campaign.year).where(Campaign.origin != DuesOrigin.UNCALLED)
     for scale_id, year in session.execute(uses.order_by(Campaign.year)):

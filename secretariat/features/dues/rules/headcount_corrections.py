@@ -13,7 +13,8 @@ from secretariat.features.dues.rules import Prorata, compute_vat
 from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
 from secretariat.features.ledger.rules import ZERO
 
-REQUEST, CORRECTION = "headcount_request", "dues_correction"
+REQUEST = "headcount_request"
+CORRECTION = "dues_correction"
 """Template names, also used as mailing kinds."""
 
 _SUSPICIOUS_RATIO = 5

@@ -11,7 +11,8 @@ from secretariat.core.i18n import N_, Reason, TextChoices, _
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.mail.rules import REMINDER_MAILING_KINDS
 
-CALL, (REMINDER, NOTICE) = "dues_call", REMINDER_MAILING_KINDS
+CALL = "dues_call"
+REMINDER, NOTICE = REMINDER_MAILING_KINDS
 """Kinds of the dues mailings in the outbox."""
 
 OTHER_REMINDER = "payment_reminder"
@@ -56,7 +57,9 @@ class ReminderHoldReason(TextChoices):
 
     def __new__(cls, value: str, label: str = "", brief: str = N_("Too soon")) -> Self:
         hold = str.__new__(cls, value)
-        hold._value_, hold.label, hold.brief = value, label, brief
+        hold._value_ = value
+        hold.label = label
+        hold.brief = brief
         return hold
 
     NOT_LATE = "not_late", N_("no payment is late")

@@ -86,7 +86,8 @@ class HeadcountActions(BaseService):
 
         table = open_table(source, progress=progress)
         with self._store.read() as unit:
-            members, former = queries.load_payer_rows(unit.session), load_former_identities(unit.session)
+            members = queries.load_payer_rows(unit.session)
+            former = load_former_identities(unit.session)
             return parse_headcount_answers(table, members, former, pointed or {})
 
     def record_headcounts(self, command: RecordHeadcounts) -> None:
@@ -113,7 +114,8 @@ class HeadcountActions(BaseService):
         Raises ``YearClosedError``, or ``CallsChangedError`` if a change differs from the preview.
         """
         with self._store.write(N_("Dues corrected")) as unit:
-            session, today = unit.session, self._today(unit)
+            session = unit.session
+            today = self._today(unit)
             session.execute(select(Due.id).where(Due.id.in_(command.changes)).with_for_update())
             campaigns = queries.load_campaign_rows(session)
             detail = load_bracket_changes(session, campaigns[0], today) if campaigns else None
@@ -137,7 +139,8 @@ class HeadcountActions(BaseService):
 
 
 def _correct_due(unit: WriteUnit, row: DueHeadcountRow, detail: HeadcountDetail, on: date) -> None:
-    due, basis = unit.get(Due, row.due_id), row.basis
+    due = unit.get(Due, row.due_id)
+    basis = row.basis
     assert basis is not None
     reason = _("Headcount of {declared} instead of {known}", declared=row.declared, known=due.headcount)
     former = due.headcount
@@ -157,7 +160,9 @@ def _correct_due(unit: WriteUnit, row: DueHeadcountRow, detail: HeadcountDetail,
                     former_headcount=former,
                 )
             )
-    due.headcount, due.bracket, due.full_amount = row.declared, row.bracket, row.full_amount
+    due.headcount = row.declared
+    due.bracket = row.bracket
+    due.full_amount = row.full_amount
     balance = basis.called - basis.paid
     if row.change > 0:
         _schedule_supplement(unit, due, balance, row.change, on, is_paying=bool(basis.paid))
@@ -170,7 +175,8 @@ def _schedule_supplement(
     unit: WriteUnit, due: Due, balance: Decimal, supplement: Decimal, on: date, *, is_paying: bool
 ) -> None:
     """Give a supplement its own due date, so that a member who paid or pays by instalments is not late."""
-    agreed, term = load_instalment_plans(unit.session, LATEST, Due.id == due.id).get(due.id, ()), on + MIN_PAYMENT_TERM
+    agreed = load_instalment_plans(unit.session, LATEST, Due.id == due.id).get(due.id, ())
+    term = on + MIN_PAYMENT_TERM
     if agreed:
         parts = [(max(term, agreed[-1].due_on + timedelta(days=1)), supplement)]
     else:

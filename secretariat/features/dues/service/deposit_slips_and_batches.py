@@ -292,7 +292,8 @@ class DepositSlipActions(PaymentActions):
 
 def _move_to_bank(unit: WriteUnit, cheque: Payment, on: date) -> None:
     """Count a cheque at the bank since it was received or, if that date is locked, by a transfer on a date."""
-    cheque.deposit_from, bank_id = None, load_default_account_id(unit.session)
+    cheque.deposit_from = None
+    bank_id = load_default_account_id(unit.session)
     if (cheque.booked_on or on) >= load_first_unlocked_date(unit.session):
         cheque.account_id = bank_id
         return
@@ -318,7 +319,8 @@ def cancel_deposit_slip(unit: WriteUnit, values: Mapping[str, Any]) -> None:
             name=get_payer_name(unit, unpaid),
             number=deposit_slip.number,
         )
-    deposit_slip.cancelled_on, deposit_slip.booked_on = load_today(unit), None
+    deposit_slip.cancelled_on = load_today(unit)
+    deposit_slip.booked_on = None
     for cheque in unit.session.scalars(select(Payment).where(Payment.slip_id == deposit_slip.id)).all():
         cheque.slip_id = None
         if cheque.cancelled_on is None and cheque.deposit_from != cheque.paid_on:

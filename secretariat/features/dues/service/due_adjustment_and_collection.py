@@ -155,7 +155,8 @@ class DueActions(BaseService):
         """
         with self._store.write(N_("Due adjusted")) as unit:
             due = unit.load(Due, command.id, command.version)
-            currency, today = load_currency(unit.session), self._today(unit)
+            currency = load_currency(unit.session)
+            today = self._today(unit)
             try:
                 amounts = {kind: check_amount(amount, currency) for kind, amount in command.amounts.items()}
             except UserError as error:
@@ -186,7 +187,8 @@ class DueActions(BaseService):
         with self._store.write(N_("Instalments agreed")) as unit:
             due = unit.load(Due, command.id, command.version)
             unit.label(N_("Instalments of {name} agreed"), name=_get_debtor_name(unit, due))
-            currency, today = load_currency(unit.session), self._today(unit)
+            currency = load_currency(unit.session)
+            today = self._today(unit)
             called, paid = load_amount_and_paid(unit, due)
             if command.parts and sum(part.amount for part in command.parts) != called - paid:
                 error = UserError(
@@ -225,7 +227,8 @@ class DueActions(BaseService):
             due = unit.load(Receivable, command.id, command.version)
             unit.label(N_("Follow-up of {name} saved"), name=_get_debtor_name(unit, due))
             due.is_disputed = command.is_disputed
-            due.promised_on, due.debited_on = command.promised_on, command.debited_on
+            due.promised_on = command.promised_on
+            due.debited_on = command.debited_on
 
     def record_debtor_note(self, command: RecordDebtorNote) -> None:
         """Add a conversation note to a debtor's record, with an optional promised payment date.
@@ -233,7 +236,8 @@ class DueActions(BaseService):
         Raises ``DuePaidError`` if nothing is owed, or ``ValidationError`` for a past date.
         """
         with self._store.write(N_("Exchange noted")) as unit:
-            today, promised_on = self._today(unit), command.promised_on
+            today = self._today(unit)
+            promised_on = command.promised_on
             if promised_on is not None and promised_on < today:
                 raise ValidationError(
                     {"promised_on": UserError(N_("This date has passed. Enter the promised payment date."))}
@@ -269,7 +273,8 @@ def waive_due(unit: WriteUnit, due: Due, reason: str, on: date) -> None:
 
 def _cancel(unit: WriteUnit, due: Due, on: date, reason: str) -> None:
     credit_active_invoice(unit, due, reason, load_today(unit))
-    due.cancelled_on, due.reason = on, reason
+    due.cancelled_on = on
+    due.reason = reason
 
 
 def load_amount_and_paid(unit: WriteUnit, due: Due) -> tuple[Decimal, Decimal]:
@@ -316,4 +321,6 @@ def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date) -> None:
         reallocate(unit, allocation, {survivor.id: part} if part else {}, on)
         balance -= part
     unit.session.flush()
-    other.cancelled_on, other.reason, other.is_withdrawn = on, reason, True
+    other.cancelled_on = on
+    other.reason = reason
+    other.is_withdrawn = True

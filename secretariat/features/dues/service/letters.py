@@ -98,7 +98,8 @@ class DuesLettersService(LetterServiceBase):
         Fails if that year has no campaign.
         """
         with self._store.read() as unit:
-            session, on = unit.session, self._today(unit)
+            session = unit.session
+            on = self._today(unit)
             campaign = find_record_by(session, Campaign.year, year)
             if campaign is None or campaign.origin is DuesOrigin.UNCALLED:
                 label = association_queries.load_year_starting_in(session, year).label
@@ -182,11 +183,11 @@ class DuesLettersService(LetterServiceBase):
         Members asked recently are excluded. Fails if there is no campaign.
         """
         with self._store.read() as unit:
-            session, on, campaign = unit.session, self._today(unit), _load_latest_campaign(unit.session)
-            rows, dues = (
-                load_headcount_detail(session, campaign, on).rows,
-                queries.load_year_dues(session, campaign.year, on),
-            )
+            session = unit.session
+            on = self._today(unit)
+            campaign = _load_latest_campaign(unit.session)
+            rows = load_headcount_detail(session, campaign, on).rows
+            dues = queries.load_year_dues(session, campaign.year, on)
             unanswered_ids = {row.due_id for row in rows if row.outcome is HeadcountOutcome.SILENT}
             recipients = load_debtors(session, on, (due for due in dues if due.id in unanswered_ids))
             recent = _load_recent_messages(session, HEADCOUNT_REQUEST, Campaign.__tablename__, campaign.id, on)
@@ -208,7 +209,9 @@ class DuesLettersService(LetterServiceBase):
         Members already notified are excluded. Fails if there is no campaign.
         """
         with self._store.read() as unit:
-            session, on, campaign = unit.session, self._today(unit), _load_latest_campaign(unit.session)
+            session = unit.session
+            on = self._today(unit)
+            campaign = _load_latest_campaign(unit.session)
             corrected = Due.id.in_(
                 select(ReceivableAdjustment.receivable_id).where(ReceivableAdjustment.former_headcount.is_not(None))
             )
@@ -252,7 +255,8 @@ class DuesLettersService(LetterServiceBase):
     def prepare_payment_reminders(self, receivable_ids: Collection[int] = ()) -> PaymentReminderLetters:
         """Prepare one reminder per debtor for the given places and sales, late or not; by default for the late ones."""
         with self._store.read() as unit:
-            session, on = unit.session, self._today(unit)
+            session = unit.session
+            on = self._today(unit)
             debts = load_other_debts(session, on, *([Receivable.id.in_(receivable_ids)] if receivable_ids else []))
             asked = (debt.count_cheques_as_paid() for debt in debts if receivable_ids or debt.overdue)
             recipients = load_other_debtors(session, on, asked)
@@ -355,7 +359,8 @@ class DuesLettersService(LetterServiceBase):
 
     def _load_overdue_fields(self, unit: ReadUnit, kind: TemplateType, party_ids: Collection[int]) -> dict[str, Any]:
         """Load the constructor arguments shared by reminders and formal notices."""
-        session, on = unit.session, self._today(unit)
+        session = unit.session
+        on = self._today(unit)
         late = [
             due.limit_to_overdue()
             for due in queries.load_unpaid_dues(session, on)

@@ -506,13 +506,15 @@ class DuesPaymentImporter:
 
     def _preview_account(self, account: _Account) -> None:
         """Work out the new payments of an account, and the warnings on its lines."""
-        ledger, year = self._ledger, account.year
+        ledger = self._ledger
+        year = account.year
         label = pgettext("column", "Dues {year}", year=self._years[year].label)
         dues = ledger.list_dues(account.refs, year)
         if dues and account.price is None:
             account.price = _sum_amounts([due.amount for due in dues], is_household=account.is_household)
         owed = account.price
-        listed, account.claims = account.claims, _drop_repeated_claims(account, owed)
+        listed = account.claims
+        account.claims = _drop_repeated_claims(account, owed)
         for claim in listed:
             is_dropped = all(claim.member.ref != kept.member.ref for kept in account.claims)
             if is_dropped and not claim.member.couple:
@@ -719,7 +721,8 @@ class DuesPaymentImporter:
         ledger = _Ledger(unit.session, self._years)
         balances = {due.id: max(due.amount - due.received, ZERO) for due in ledger.dues.values()}
         unrecorded: dict[int, str] = {}
-        commands, credit = [], ZERO
+        commands = []
+        credit = ZERO
         for member, entry in self._exemptions:
             party_id = new_ids.get(member.ref, member.ref)
             if (due := ledger.dues.get((party_id, entry.year))) is None:
@@ -743,7 +746,9 @@ class DuesPaymentImporter:
                     key = _build_payment_key(claim)
                     merged[key] = (claim, amount + (merged[key][1] if key in merged else ZERO))
             for (member, entry), amount in merged.values():
-                payer_id, allocation, rest = new_ids.get(member.ref, member.ref), {}, amount
+                payer_id = new_ids.get(member.ref, member.ref)
+                allocation = {}
+                rest = amount
                 for due in ledger.list_dues(
                     [payer_id] if account.is_household else [payer_id, *party_ids], account.year
                 ):

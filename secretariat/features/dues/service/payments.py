@@ -480,8 +480,10 @@ class PaymentActions(BaseService):
         """Turn credit into a gift from its payer. Raises ``ValidationError`` or ``NoFundsAvailableError``."""
         with self._store.write(N_("Credit used")) as unit:
             unit.session.execute(select(Payment.id).where(Payment.id == command.id).with_for_update())
-            payment, currency = unit.load(Payment, command.id, command.version), load_currency(unit.session)
-            amount, credit = _check_field_amount("amount", command.amount, currency), _load_credit(unit, payment).amount
+            payment = unit.load(Payment, command.id, command.version)
+            currency = load_currency(unit.session)
+            amount = _check_field_amount("amount", command.amount, currency)
+            credit = _load_credit(unit, payment).amount
             if amount > credit:
                 error = UserError(
                     N_("The credit is {credit}. Enter that amount at most."), credit=format_money(credit, currency)
@@ -686,8 +688,10 @@ class PaymentAssignmentActions(PaymentActions):
         ``ValidationError`` if credit would stay with the wrong member.
         """
         with self._store.write(N_("Payment corrected")) as unit:
-            session, payment = unit.session, unit.load(Payment, command.id, command.version)
-            party, open_on = unit.get(Party, command.party_id), load_first_unlocked_date(session)
+            session = unit.session
+            payment = unit.load(Payment, command.id, command.version)
+            party = unit.get(Party, command.party_id)
+            open_on = load_first_unlocked_date(session)
             if payment.cancelled_on is not None:
                 raise PaymentCancelledError(N_("This payment was already cancelled."))
             check_not_refunded(session, [payment.id])

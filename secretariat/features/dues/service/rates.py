@@ -255,7 +255,8 @@ def _check_rates(
         raise UserError(N_("Add at least one rate."))
     listed_ids = {rate.category_id for rate in rates}
     names = {normalize(category.name) for id_, category in categories.items() if id_ not in listed_ids}
-    currency, errors = load_currency(unit.session), {}
+    currency = load_currency(unit.session)
+    errors = {}
     for index, rate in enumerate(rates):
         try:
             if not rate.name:
@@ -280,7 +281,8 @@ def _check_rates(
 
 def _open_year_scale(unit: WriteUnit, period: MembershipPeriod) -> Scale:
     """Return the scale to edit for a year: its own, or a copy of one that an earlier year or a call has used."""
-    session, source = unit.session, find_year_scale(unit.session, period)
+    session = unit.session
+    source = find_year_scale(unit.session, period)
     name = _("Rates {year}", year=period.label)
     if source is None:
         return unit.add(Scale(name=name, effective_on=period.starts_on))

@@ -29,7 +29,8 @@ PAYMENT_METHOD_LABELS = {
     PaymentMethod.VOUCHER: N_("Other means of payment"),
     PaymentMethod.UNKNOWN: N_("Unknown method"),
 }
-HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED = N_("Headcount of {name} saved: {count}"), N_("{count} headcounts saved")
+HEADCOUNT_RECORDED = N_("Headcount of {name} saved: {count}")
+HEADCOUNTS_RECORDED = N_("{count} headcounts saved")
 """Journal messages of the actions whose screen already shows their effect on calls."""
 
 _METHOD_PHRASES = {

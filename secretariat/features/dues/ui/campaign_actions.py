@@ -310,7 +310,8 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
         self._preview_timer.start()
 
     def _update_early_call_note(self) -> None:
-        draft, day = self._draft, self.form.values()["called_on"]
+        draft = self._draft
+        day = self.form.values()["called_on"]
         self.early_call_note.setVisible(day is not None and day < draft.starts_on)
         self.early_call_note.setText(
             _(
@@ -322,7 +323,8 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
         )
 
     def _build_command(self) -> CallDues:
-        draft, values = self._draft, self.form.values()
+        draft = self._draft
+        values = self.form.values()
         return CallDues(
             year=draft.year,
             label=draft.label,
@@ -371,7 +373,8 @@ class CampaignController(QObject):
 
     def __init__(self, context: UiContext, view: QWidget) -> None:
         super().__init__(view)
-        self._context, self._view = context, view
+        self._context = context
+        self._view = view
         self._app = context.opened
         self.season: SeasonList | None = None
 
@@ -415,7 +418,8 @@ class CampaignController(QObject):
             self._view, _("Close the year {year}?", year=campaign.label), warning, verb=_("Close the year")
         ):
             return
-        app, command = self._app, CloseCampaign(id=campaign.id, version=campaign.version)
+        app = self._app
+        command = CloseCampaign(id=campaign.id, version=campaign.version)
         act(self._context, lambda _progress: app.dues.close_campaign(command), owner=self)
 
     @needs(Permission.MONEY)

@@ -154,7 +154,8 @@ def format_debt_totals(rows: Iterable[DebtRow], currency_code: str) -> tuple[str
     """Format the total owed and the total overdue of some debtors."""
     owed = late = ZERO
     for debt in rows:
-        owed, late = owed + debt.owed, late + debt.late
+        owed = owed + debt.owed
+        late = late + debt.late
     return _("owed {amount}", amount=format_money(owed, currency_code)), _(
         "late {amount}", amount=format_money(late, currency_code)
     )
@@ -239,7 +240,9 @@ def build_debt_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
     )
 
 
-_MAX_NOTES, _MAX_NOTE_LENGTH = 10, 200  # in the tooltip
+# in the tooltip
+_MAX_NOTES = 10
+_MAX_NOTE_LENGTH = 200
 _History = tuple[Sequence[PaymentRow], Sequence[MessageRow], Sequence[PartyNoteRow]]
 _HOLD_LINKS = {
     ReminderHoldReason.AT_BANK: (N_("See the bank lines"), BankLinesRoute()),
@@ -259,10 +262,14 @@ class DebtorInspector(Inspector):
 
     def __init__(self, context: UiContext, column_context: DuesColumnContext) -> None:
         super().__init__(SIDE_PANEL_WIDTH, can_enlarge=False)
-        self._context, self._column_context, self.party_id = context, column_context, 0
+        self._context = context
+        self._column_context = column_context
+        self.party_id = 0
         self._avatar = Avatar(size=40, square=True)
-        self.name, self._about = ElidedLabel("", "title"), ElidedLabel("", "small")
-        self.amount, self._since = label("", "fig"), label("", "small", wrap=True)
+        self.name = ElidedLabel("", "title")
+        self._about = ElidedLabel("", "small")
+        self.amount = label("", "fig")
+        self._since = label("", "small", wrap=True)
         self.pay = button(
             _("Record a payment"), "primary", icon="euro", on=self.pay_requested.emit, needs=Permission.MONEY
         )
@@ -275,7 +282,9 @@ class DebtorInspector(Inspector):
             row(self.pay, KeyCap("Return"), None, spacing=6),
             row(self.remind, self.more, None, spacing=6),
         )
-        self._dues, self._facts, self.history = column(spacing=6), column(spacing=6), TimelineWidget()
+        self._dues = column(spacing=6)
+        self._facts = column(spacing=6)
+        self.history = TimelineWidget()
         self.panel.add_section(top, rule=False)
         follow = SidePanelSection(
             _("Follow-up"),
@@ -332,10 +341,8 @@ class DebtorInspector(Inspector):
             picture = ThemedIcon(icon, "warn_fill" if icon == "alert" else "text2")
             self._facts.addWidget(wrap_layout(row(picture, (label(text, wrap=True), 1), spacing=8)))
         if debt.credit and (party_id := debt.party_id) and self.pay.isEnabled():
-            dues, message = (
-                self._context.opened.dues,
-                _("Use its credit of {amount}", amount=format_money(debt.credit, code)),
-            )
+            dues = self._context.opened.dues
+            message = _("Use its credit of {amount}", amount=format_money(debt.credit, code))
             use = button(
                 message,
                 "link",
@@ -362,7 +369,9 @@ class DebtorInspector(Inspector):
             self._live.set_query(lambda app: _load_history(app, debt.dues[0].party_id), self._show_history)
 
     def _show_history(self, history: _History) -> None:
-        today, code, local = self._column_context.today, self._column_context.currency, self._context.to_local_time
+        today = self._column_context.today
+        code = self._column_context.currency
+        local = self._context.to_local_time
         lines = [
             (
                 local(note.at).date(),
@@ -416,7 +425,8 @@ def _format_due_detail(due: DueRow, code: str) -> str:
     """Format a due's paid amount or bracket, and its next due date."""
     if due.held:
         return _("Cheques handed in: {amount}", amount=format_money(due.held, code))
-    day, count = format_short_date(due.due_on), len(due.instalments)
+    day = format_short_date(due.due_on)
+    count = len(due.instalments)
     paid_text = [
         _("{paid} received of {called}", paid=format_money(due.paid, code), called=format_money(due.called, code))
     ]
@@ -474,7 +484,8 @@ class DebtsCard(CardPanel):
 
     def __init__(self, header: PageHeader) -> None:
         super().__init__(margins=(16, 8, 16, 8), spacing=8)
-        self._is_compact, self._left_out = False, 0
+        self._is_compact = False
+        self._left_out = 0
         self.title = header.title
         self.detail = label("", "small")
         self.left_out_link = button("", "link", on=self.left_out_requested.emit)
@@ -501,7 +512,8 @@ class DebtsCard(CardPanel):
 
     def show_detail(self, detail: DebtsDetail) -> None:
         """Show the debt totals and reminder buttons; there must be at least one debtor."""
-        code, rows = detail.currency, detail.all_rows
+        code = detail.currency
+        rows = detail.all_rows
         owed, late = (format_money(sum((getattr(row, key) for row in rows), ZERO), code) for key in ("owed", "late"))
         title = ngettext("{count} member owes {owed}", "{count} members owe {owed}", len(rows), owed=owed)
         self.title.setText(_("{amount} to collect", amount=owed) if detail.others else title)
@@ -515,7 +527,8 @@ class DebtsCard(CardPanel):
             (_("For dues ({count})", count=reminders), SendRemindersRoute(), reminders),
             (_("For places and sales ({count})", count=others), SendReceivableRemindersRoute(), others),
         )
-        self._reminders, reminders = [(text, route) for text, route, count in choices if count], reminders + others
+        self._reminders = [(text, route) for text, route, count in choices if count]
+        reminders = reminders + others
         self._left_out = figures[CollectionStatus.LEFT_OUT].count
         self.remind.setText(_("Remind ({count})", count=reminders) if reminders else _("Nobody to remind"))
         self.remind.setEnabled(bool(reminders))
@@ -574,7 +587,8 @@ class DebtsView(QWidget):
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self._context, self._is_first = context, True
+        self._context = context
+        self._is_first = True
         self.column_context = DuesColumnContext()
         self.header = PageHeader(pgettext("dues", "To collect"), export=self.export_requested.emit)
         self.card = DebtsCard(self.header)
@@ -611,7 +625,8 @@ class DebtsView(QWidget):
         self.live.set_query(lambda app: app.dues.debts_detail(), self._show_detail, on_refused=self._show_load_error)
 
     def _connect(self) -> None:
-        table, inspector = self.list.table, self.inspector
+        table = self.list.table
+        inspector = self.inspector
         table.current_changed.connect(lambda _row: self._selection_timer.start())
         self._split.track_selection(table)
         table.clicked.connect(lambda _index: self._show_debtor())
@@ -648,7 +663,8 @@ class DebtsView(QWidget):
     # Reading
 
     def _show_detail(self, detail: DebtsDetail) -> None:
-        self.column_context.currency, self.column_context.today = detail.currency, detail.on
+        self.column_context.currency = detail.currency
+        self.column_context.today = detail.on
         rows = detail.all_rows
         self.list.set_rows(rows)
         self._set_empty(not rows)
@@ -801,7 +817,8 @@ class DebtsView(QWidget):
             menu.popup(self.inspector.more.mapToGlobal(QPoint(0, self.inspector.more.height())))
 
     def _build_selection_menu(self, rows: Sequence[DebtRow]) -> QMenu:
-        menu, party_ids = self.list.table.create_context_menu(rows), [row.id for row in rows]
+        menu = self.list.table.create_context_menu(rows)
+        party_ids = [row.id for row in rows]
         mark_paid = menu.addAction(
             _("Has paid…"),
             lambda: ask_and_mark_paid(self, self._context, party_ids, choices=DEBT_CHOICES),

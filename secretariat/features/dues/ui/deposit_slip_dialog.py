@@ -39,8 +39,11 @@ class DepositSlipDialog(ModalDialog, FormFrame):
         currency_code: str,
     ) -> None:
         super().__init__(parent, _("Cheque deposit"), size=QSize(520, 300))
-        self._context, self._cheques, self._currency_code = context, cheques, currency_code
-        self.deposited_on, self.bank = DateEdit(DateTense.PAST, context.today(), today=context.today), ComboField(banks)
+        self._context = context
+        self._cheques = cheques
+        self._currency_code = currency_code
+        self.deposited_on = DateEdit(DateTense.PAST, context.today(), today=context.today)
+        self.bank = ComboField(banks)
         self.attach_form(FormWidget(), self._read, self._create)
         self.summary = label(wrap=True)
         self.form.add("deposited_on", _("Date of the deposit"), self.deposited_on, 6, required=True)

@@ -12,7 +12,8 @@ def print_deposit_slip(context: UiContext, owner: QWidget, slip_id: int, number:
     """Preview both copies of a cheque deposit slip, for printing or saving."""
     from secretariat.ui.pdf_preview_and_printing import preview_print
 
-    app, title = context.opened, _("Cheque deposit slip {number}", number=number)
+    app = context.opened
+    title = _("Cheque deposit slip {number}", number=number)
     preview_print(
         context,
         owner,

@@ -65,10 +65,8 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
         title=lambda: pgettext("payment", "Means"),
         text=lambda row: format_means(row.method, row.means_name),
     )
-    number, name = (
-        TableColumn(key="member_number", title=lambda: _("No.")),
-        TableColumn(key="name", title=lambda: _("Member")),
-    )
+    number = TableColumn(key="member_number", title=lambda: _("No."))
+    name = TableColumn(key="name", title=lambda: _("Member"))
     cheque = TableColumn(key="cheque_number", title=lambda: _("Cheque n°"))
     reference = TableColumn(key="reference", title=lambda: _("Reference"))
     received = TableColumn(key="amount", title=lambda: pgettext("payment", "Amount"), value=lambda row: row.received)

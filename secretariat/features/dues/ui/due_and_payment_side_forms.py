@@ -78,7 +78,8 @@ def build_adjust_due_form(due: DueRow, currency_code: str, drafts: FormDrafts) -
 
 def build_cancel_due_form(dues: Sequence[DueRow], drafts: FormDrafts) -> FormPanel:
     """Build the form that cancels dues called by mistake, all for the same reason."""
-    form, first = FormWidget(), dues[0]
+    form = FormWidget()
+    first = dues[0]
     form.add_text("reason", pgettext("dues", "Reason"), required=True)
     title = _("Cancel the due")
     sentence = _(
@@ -250,7 +251,8 @@ def build_refund_form(payment: PaymentRow, currency_code: str, today: date, draf
 
 def build_gift_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> FormPanel:
     """Build the form that turns a payment's credit into a gift, dated today if the payment is of an earlier year."""
-    form, day = FormWidget(), payment.paid_on if payment.paid_on.year == today.year else today
+    form = FormWidget()
+    day = payment.paid_on if payment.paid_on.year == today.year else today
     amount = MoneyEdit(payment.credit, currency=get_currency(currency_code))
     form.add("amount", pgettext("payment", "Amount"), amount, 6, required=True)
     form.add("given_on", _("Date of the gift"), DateEdit(DateTense.PAST, day, today=lambda: today), 6, required=True)
@@ -336,7 +338,8 @@ def build_cancel_payment_form(
     """Build the form that cancels a payment, such as a bounced cheque or a duplicate."""
     form = FormWidget()
     form.add_text("reason", pgettext("dues", "Reason"), required=True, help=_("For example: insufficient funds."))
-    reversal, day = _ReversalSelector(), DateEdit(DateTense.PAST, today, today=lambda: today)
+    reversal = _ReversalSelector()
+    day = DateEdit(DateTense.PAST, today, today=lambda: today)
     form.add(
         "ending",
         _("What happened"),
@@ -397,7 +400,8 @@ def build_due_actions(
 
     ``code`` is the currency code; ``show`` displays the form that an action opens.
     """
-    drafts, dues = context.drafts, context.opened.dues
+    drafts = context.drafts
+    dues = context.opened.dues
     actions: list[DueMenuAction] = [
         (_("Promise, debit or dispute…"), lambda: show(build_follow_up_form(due, today, drafts)))
     ]

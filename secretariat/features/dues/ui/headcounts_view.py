@@ -221,7 +221,8 @@ class HeadcountEntryForm(CardPanel):
 
     def show_detail(self, detail: HeadcountDetail) -> None:
         """Use newly loaded headcounts for the feedback under the fields."""
-        self._detail, self._rows = detail, {entry.id: entry for entry in detail.rows}
+        self._detail = detail
+        self._rows = {entry.id: entry for entry in detail.rows}
         self._update_hints()
 
     @needs(Permission.COMMON)
@@ -261,7 +262,8 @@ class HeadcountEntryForm(CardPanel):
         return "ok", ngettext("{count} employee so far", "{count} employees so far", count)
 
     def _get_count_hint(self, count: int) -> tuple[str, str] | None:
-        entry, previous = self._get_member_row(), self._get_previous_count()
+        entry = self._get_member_row()
+        previous = self._get_previous_count()
         if entry is None or self._detail is None:
             return None
         if previous is not None and self._to_confirm is not None and self._to_confirm.counts == {entry.id: count}:
@@ -281,7 +283,8 @@ class HeadcountEntryForm(CardPanel):
 
     def _update_hints(self, _value: object = None) -> None:
         """Update the hints; errors appear only when a field loses focus."""
-        entry, count = self._get_member_row(), self.count.value()
+        entry = self._get_member_row()
+        count = self.count.value()
         for key, field in self.form.fields.items():
             if self.form.value(key) is None:
                 field.set_state("")
@@ -309,7 +312,9 @@ class HeadcountEntryForm(CardPanel):
         )
         if command is None:
             return
-        entered, previous, line = self.form.values(), self._get_previous_count(), self._imported_line
+        entered = self.form.values()
+        previous = self._get_previous_count()
+        line = self._imported_line
         if previous is not None and is_suspicious_headcount(previous, entered["count"]) and command != self._to_confirm:
             self._to_confirm = command
             self.form.validate("count")
@@ -356,16 +361,23 @@ class DuesAdjustmentPreviewPanel(SidePanel):
     def __init__(self, *, has_invoices: bool) -> None:
         super().__init__(WIDTH)
         self._has_invoices = has_invoices
-        self.title, self.figure, self.shares = label("", "sub"), label("", "hero"), label("", "small", wrap=True)
+        self.title = label("", "sub")
+        self.figure = label("", "hero")
+        self.shares = label("", "small", wrap=True)
         self.close_button = icon_button("x", _("Close the panel"), on=self.closed.emit, key="Esc")
         self.set_head(4, self.title, None, self.close_button, can_close=False)
         self.head.setContentsMargins(12, 12, 12, 0)
-        self._called, self.before, self.after = label("", "muted"), label("", "muted"), label("", "strong")
-        self._steps_title, self._steps = label(_("What will be done"), "strong"), column()
+        self._called = label("", "muted")
+        self.before = label("", "muted")
+        self.after = label("", "strong")
+        self._steps_title = label(_("What will be done"), "strong")
+        self._steps = column()
         self.with_letter = QCheckBox()
         self.with_letter.setChecked(True)
         self.letters = button(_("Write"), icon="mail", on=self.letters_requested.emit, needs=Permission.MONEY)
-        top, sums, steps = SidePanelSection(), SidePanelSection(), SidePanelSection()
+        top = SidePanelSection()
+        sums = SidePanelSection()
+        steps = SidePanelSection()
         top.add(self.figure, self.shares)
         self._after = wrap_layout(row(label(_("After correction")), None, self.after))
         sums.add(row(self._called, None, self.before), self._after)
@@ -388,9 +400,12 @@ class DuesAdjustmentPreviewPanel(SidePanel):
     def show_detail(self, headcounts: HeadcountDetail) -> None:
         """Show the totals and kinds of the pending corrections; there must be a campaign."""
         assert headcounts.campaign is not None
-        rows, code = headcounts.to_correct, headcounts.currency
-        count, change = len(rows), sum((entry.change for entry in rows), ZERO)
-        more, fewer = sum(entry.change > 0 for entry in rows), sum(entry.change < 0 for entry in rows)
+        rows = headcounts.to_correct
+        code = headcounts.currency
+        count = len(rows)
+        change = sum((entry.change for entry in rows), ZERO)
+        more = sum(entry.change > 0 for entry in rows)
+        fewer = sum(entry.change < 0 for entry in rows)
         title = ngettext("{count} changes bracket", "{count} change bracket", count)
         if count != sum(bool(entry.change) for entry in headcounts.rows):  # the list also counts corrected calls
             title = ngettext("{count} due to correct", "{count} dues to correct", count)
@@ -482,10 +497,8 @@ class HeadcountsView(QWidget):
         self._headcounts: HeadcountDetail | None = None
         self._unmatched: tuple[DueHeadcountRow, ...] = ()
         self.column_context = DuesColumnContext()
-        self.entry, self.panel = (
-            HeadcountEntryForm(context),
-            DuesAdjustmentPreviewPanel(has_invoices="invoices" in context.features),
-        )
+        self.entry = HeadcountEntryForm(context)
+        self.panel = DuesAdjustmentPreviewPanel(has_invoices="invoices" in context.features)
         self.list = FilteredListCard(
             build_headcount_columns(self.column_context),
             (
@@ -510,14 +523,16 @@ class HeadcountsView(QWidget):
     def _make_card(self) -> CardPanel:
         go = self._context.go_to
         self.card = CardPanel(margins=_MARGINS, spacing=8)
-        self.title, self.detail = ElidedLabel("", "title"), ElidedLabel("", "small")
+        self.title = ElidedLabel("", "title")
+        self.detail = ElidedLabel("", "small")
         self.back = icon_button("back", _("Back to the campaign"), on=lambda: go(DuesRoute()), key="Esc")
         self.import_button = button(_("Import answers"), icon="upload", on=self.import_answers)
         self.request_button = button(
             pgettext("headcounts", "Ask"), icon="send", on=lambda: go(RequestHeadcountsRoute()), needs=Permission.MONEY
         )
         self.review = button("", on=self._open_review_panel)
-        self.bar, self.legend = StackBar(thickness=8), Legend()
+        self.bar = StackBar(thickness=8)
+        self.legend = Legend()
         heading = column(self.title, self.detail, spacing=2)
         self.card.add(
             row(self.back, (heading, 1), self.import_button, self.request_button, self.review), self.bar, self.legend
@@ -559,7 +574,8 @@ class HeadcountsView(QWidget):
 
     def _update_panel_visibility(self) -> None:
         """Show the panel, or a button to open it if it would cover the list."""
-        is_narrow, detail = self._split.is_narrow, self._headcounts
+        is_narrow = self._split.is_narrow
+        detail = self._headcounts
         self.panel.close_button.setVisible(is_narrow)
         self.review.setVisible(is_narrow)
         self._update_title()
@@ -578,7 +594,8 @@ class HeadcountsView(QWidget):
 
     def _show_detail(self, detail: HeadcountDetail) -> None:
         was_empty = self._headcounts is None or not self._headcounts.rows
-        self._headcounts, self.column_context.currency = detail, detail.currency
+        self._headcounts = detail
+        self.column_context.currency = detail.currency
         self._split.set_empty(not detail.rows)
         if detail.campaign is None or not detail.rows:
             self._show_empty_state(detail)
@@ -620,7 +637,8 @@ class HeadcountsView(QWidget):
         detail = self._headcounts
         if detail is None or detail.campaign is None:
             return
-        total, moved = len(detail.rows), sum(entry.outcome in IN_ANOTHER_BRACKET for entry in detail.rows)
+        total = len(detail.rows)
+        moved = sum(entry.outcome in IN_ANOTHER_BRACKET for entry in detail.rows)
         silent = sum(entry.outcome is HeadcountOutcome.SILENT for entry in detail.rows)
         if unknown := len(self._unmatched):
             subtitle = ngettext(
@@ -677,10 +695,8 @@ class HeadcountsView(QWidget):
     @needs(Permission.MONEY)
     def correct_calls(self, rows: Sequence[DueHeadcountRow]) -> None:
         """Apply the displayed corrections to these dues, then open the notification letter if ticked."""
-        app, command = (
-            self._context.opened,
-            AdjustDuesToHeadcounts(changes={entry.due_id: entry.change for entry in rows}),
-        )
+        app = self._context.opened
+        command = AdjustDuesToHeadcounts(changes={entry.due_id: entry.change for entry in rows})
         should_notify = self.panel.with_letter.isChecked() and any(command.changes.values())
 
         def on_done(_nothing: None) -> None:
@@ -694,7 +710,8 @@ class HeadcountsView(QWidget):
     @needs(Permission.COMMON)
     def import_answers(self) -> None:
         """Import headcounts from a spreadsheet chosen by the user; unmatched lines are listed first."""
-        app, kinds = self._context.opened, ((_("Tables"), _SPREADSHEET_PATTERNS), (_("All files"), "*"))
+        app = self._context.opened
+        kinds = ((_("Tables"), _SPREADSHEET_PATTERNS), (_("All files"), "*"))
         if (source := self._context.ask_open(self, _("Import answers"), kinds)) is not None:
             act(
                 self._context,
@@ -719,7 +736,8 @@ class HeadcountsView(QWidget):
             if answers.warnings:
                 self._context.notify(answers.format_report(), kind="warning", undo=bool(answers.counts))
 
-        app, command = self._context.opened, RecordHeadcounts(counts=answers.counts)
+        app = self._context.opened
+        command = RecordHeadcounts(counts=answers.counts)
         act(self._context, lambda _progress: app.dues.record_headcounts(command), on_done=show, owner=self)
 
     @needs(Permission.MONEY)
@@ -731,7 +749,8 @@ class HeadcountsView(QWidget):
 
     def build_row_menu(self, rows: Sequence[DueHeadcountRow]) -> QMenu:
         """Build the context menu for the selected headcount rows."""
-        menu, first = PlainMenu(self), rows[0]
+        menu = PlainMenu(self)
+        first = rows[0]
         if len(rows) == 1:
             menu.addAction(_("Record a headcount…"), partial(self.entry.begin_entry, first))
         if correctable := [entry for entry in rows if entry.outcome in INDIVIDUALLY_CORRECTABLE]:

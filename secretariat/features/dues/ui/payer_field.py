@@ -44,7 +44,9 @@ from secretariat.ui.icons import FieldIcon
 from secretariat.ui.widgets.basic_controls import KeyCap, column, divider_line, label, row
 from secretariat.ui.widgets.text_list import TextList
 
-_MAX_SUGGESTIONS, _POPUP_WIDTH, _ROW_HEIGHT = 5, 440, 44
+_MAX_SUGGESTIONS = 5
+_POPUP_WIDTH = 440
+_ROW_HEIGHT = 44
 _MAX_PARTIAL_RELOAD = 100
 _EMPTY_ACCOUNT = PayerAccount()
 
@@ -64,7 +66,8 @@ class PayerCache:
     def get_partial_reload(self, changes: Changes) -> Callable[[Application], Any] | None:
         """Return a query that reloads only the payers affected by a few payments; None for a full reload."""
         accounts = self.accounts
-        payments, dues = changes.tables.get("payment", frozenset()), changes.tables.get("due", frozenset())
+        payments = changes.tables.get("payment", frozenset())
+        dues = changes.tables.get("due", frozenset())
         if (
             accounts is None
             or not 0 < len(payments | dues) <= _MAX_PARTIAL_RELOAD
@@ -118,11 +121,14 @@ class _PayerSuggestionDelegate(QStyledItemDelegate):
     def paint(
         self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
     ) -> None:
-        look, view, flag = theme.current(), self.parent(), Qt.AlignmentFlag
+        look = theme.current()
+        view = self.parent()
+        flag = Qt.AlignmentFlag
         assert isinstance(view, TextList)
         if index.row() == view.currentRow():
             painter.fillRect(option.rect, look.color("selected"))
-        box, (title, detail, amount) = option.rect.adjusted(8, 6, -8, -5), str(index.data()).split("\n")
+        box = option.rect.adjusted(8, 6, -8, -5)
+        title, detail, amount = str(index.data()).split("\n")
         text_width = box.width() - QFontMetrics(look.font("body", 600)).horizontalAdvance(amount) - 8
         for text, font, colour, alignment in (
             (title, look.font("bodym"), "text", flag.AlignTop),
@@ -149,7 +155,9 @@ class PayerNameEdit(QLineEdit):
 
     def __init__(self, cache: PayerCache, screen: QWidget, payer: PayerNameEdit | None = None) -> None:
         super().__init__()
-        self._cache, self._screen, self._payer = cache, screen, payer
+        self._cache = cache
+        self._screen = screen
+        self._payer = payer
         self._matches: list[PayerChoice] = []
         self.choice: PayerChoice | None = None
         self.setPlaceholderText(_("Name or number"))
@@ -225,7 +233,9 @@ class PayerNameEdit(QLineEdit):
 
     def update_suggestions(self) -> None:
         """Suggest the members that match the text; only a match by name or number is preselected."""
-        cache, words, text = self._cache, parse_search_terms(self.text()), collapse_spaces(self.text())
+        cache = self._cache
+        words = parse_search_terms(self.text())
+        text = collapse_spaces(self.text())
         if self.choice is not None or not words or cache.accounts is None or not self.hasFocus():
             self._close_popup()
             return
@@ -269,7 +279,9 @@ class PayerNameEdit(QLineEdit):
 
     def _get_sort_key(self, payer: PayerRow, words: Sequence[str]) -> tuple[bool, ...]:
         """Rank by quality of the name match, then debtors first; a company may pay twice."""
-        account, name, sought = self._cache.get_account(payer), name_key(payer.name), "".join(words)
+        account = self._cache.get_account(payer)
+        name = name_key(payer.name)
+        sought = "".join(words)
         is_prefix = starts_distinct_words(words, [split_words(payer.name)]) or all(
             word in account.search_key for word in words
         )
@@ -286,7 +298,8 @@ class PayerNameEdit(QLineEdit):
         )
 
     def _format_suggestion(self, payer: PayerRow, *, is_near: bool) -> str:
-        account, title = self._cache.get_account(payer), format_payer_label(payer)
+        account = self._cache.get_account(payer)
+        title = format_payer_label(payer)
         if invoiced_ids := self._find_invoiced(payer):
             balance = sum((due.balance for due in account.dues if due.id in invoiced_ids), ZERO)
             numbers = ", ".join(sorted({account.invoice_numbers[id_] for id_ in invoiced_ids}))
@@ -303,7 +316,8 @@ class PayerNameEdit(QLineEdit):
         return "\n".join((_("{name} (similar name)", name=title) if is_near else title, detail, amount))
 
     def _position_popup(self, count: int) -> None:
-        look, corner = theme.current(), self.mapTo(self._screen, QPoint(0, self.height() + 2))
+        look = theme.current()
+        corner = self.mapTo(self._screen, QPoint(0, self.height() + 2))
         height = min(count * look.px(_ROW_HEIGHT) + look.px(18) + 22, self._screen.height() - corner.y())
         self._frame.setGeometry(corner.x(), corner.y(), max(self.width(), look.px(_POPUP_WIDTH)), height)
         self._frame.setVisible(bool(count))

@@ -57,12 +57,16 @@ class PaymentBatchView(QWidget):
 
     def __init__(self, context: UiContext) -> None:
         super().__init__()
-        self._context, self._app = context, context.opened
+        self._context = context
+        self._app = context.opened
         self.column_context = DuesColumnContext()
         self._detail: PaymentBatchDetail | None = None
-        self._ids, self._added_ids = set[int](), set[int]()
+        self._ids = set[int]()
+        self._added_ids = set[int]()
         self._deferred: list[tuple[PaymentEntry, UserError | None]] = []  # shown once the entry row is empty
-        self._pending_saves, self._is_print_pending, self._is_creating_deposit = 0, False, False
+        self._pending_saves = 0
+        self._is_print_pending = False
+        self._is_creating_deposit = False
         self.row = PaymentForm(context, self)
         self.model = RowTableModel(batch_columns(self.column_context))
         self.table = RowTableView(self.model, row_height=48, name=_("Payments entered"))
@@ -83,13 +87,15 @@ class PaymentBatchView(QWidget):
             label(pgettext("pile", "Received on"), "small"),
             self.row.paid_on,
         )
-        self.empty, self.footer = EmptyState("cheque", ""), StatusFooter()
+        self.empty = EmptyState("cheque", "")
+        self.footer = StatusFooter()
         self.footer.setFixedHeight(32)
         self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
         self._lists = make_stack(make_centred_panel(self.empty), self.table)
         self._foot = wrap_layout(column(divider_line(), self.footer, spacing=0))
         self._lists.setMinimumHeight(48)
-        card, left = CardPanel(margins=(1,), spacing=0), Panel("window", margins=(16, 12, 16, 12), spacing=12)
+        card = CardPanel(margins=(1,), spacing=0)
+        left = Panel("window", margins=(16, 12, 16, 12), spacing=12)
         card.add((self._lists, 1), self._foot)
         left.add(head, self.row, (card, 1))
         self._side = wrap_layout(row(divider_line(vertical=True), self.total.panel, spacing=0))
@@ -98,7 +104,8 @@ class PaymentBatchView(QWidget):
         restrict(Permission.MONEY, self.row, *self.findChildren(DateEdit), self.total.control_total_edit)
 
     def _connect(self) -> None:
-        entry_row, total = self.row, self.total
+        entry_row = self.row
+        total = self.total
         entry_row.submitted.connect(self._record)
         entry_row.changed.connect(self._update_totals)
         entry_row.method.value_changed.connect(self._update_list)
@@ -136,7 +143,8 @@ class PaymentBatchView(QWidget):
         if self._detail is not None and self._detail.on == self.row.paid_on.value():  # the window stayed open overnight
             self.row.paid_on.set_value(detail.on)
         self._detail = detail
-        self.column_context.currency, self.column_context.today = detail.currency, detail.on
+        self.column_context.currency = detail.currency
+        self.column_context.today = detail.on
         self._update_list()
 
     @property
@@ -153,8 +161,10 @@ class PaymentBatchView(QWidget):
         ]
 
     def _update_list(self) -> None:
-        lines, is_cheques = self.lines(), self.is_cheques
-        has_grown, had_focus = len(lines) > len(self.model.rows), self.table.hasFocus()
+        lines = self.lines()
+        is_cheques = self.is_cheques
+        has_grown = len(lines) > len(self.model.rows)
+        had_focus = self.table.hasFocus()
         self.model.replace(number_batch_lines(lines))
         if has_grown:
             self.table.scrollToTop()
@@ -174,7 +184,8 @@ class PaymentBatchView(QWidget):
         self.empty.setVisible(self.row.is_blank)  # in a short window the entry row needs the space
         if self._detail is None:
             return
-        entry, lines = self.row.read_entry(), self.lines()
+        entry = self.row.read_entry()
+        lines = self.lines()
         pending = entry.amount if not self.row.is_blank and entry.corrected is None else None
         entered_here = [payment for payment in lines if payment.id not in self._added_ids]
         counted = entered_here if sum_batch_lines(entered_here) == self.total.control_total() else lines
@@ -184,7 +195,9 @@ class PaymentBatchView(QWidget):
 
     def _record(self, entry: PaymentEntry, command: RecordPayment) -> None:
         """Save a payment in the background while the next is typed; on failure it returns to the row."""
-        dues, corrected, is_answered = self._app.dues, entry.corrected, False
+        dues = self._app.dues
+        corrected = entry.corrected
+        is_answered = False
         self.row.show_entry(PaymentEntry(method=entry.method, paid_on=entry.paid_on))
 
         def work(_progress: object) -> list[int]:
@@ -345,7 +358,8 @@ class PaymentBatchView(QWidget):
 
     def build_line_menu(self, line: PaymentBatchLine) -> QMenu:
         """Build the context menu for a payment of the batch."""
-        menu, ids = PlainMenu(self), [payment.id for payment in self.lines() if payment.kept_until is None]
+        menu = PlainMenu(self)
+        ids = [payment.id for payment in self.lines() if payment.kept_until is None]
         menu.addAction(_("Correct this line"), partial(self._begin_correction, line))
         menu.addAction(_("Remove this line"), partial(self._remove_line, line))
         if self.is_cheques and line.id in ids:

@@ -217,14 +217,13 @@ class PaymentBatchSummary(QObject):
         self._listed: object = None
         self._batch: PaymentBatchDetail | None = None
         self.gap = ZERO  # between the control total and the entered payments
-        self.control_total_edit, self._bar_total_edit = (
-            MoneyEdit(),
-            with_accessible_name(MoneyEdit(), _("Control total (optional)"), width=120),
-        )
+        self.control_total_edit = MoneyEdit()
+        self._bar_total_edit = with_accessible_name(MoneyEdit(), _("Control total (optional)"), width=120)
         self._bar_total_edit.setPlaceholderText(_("Your total"))
         self._bars = StackBar(thickness=8), StackBar(thickness=8)
         self.print_buttons = self._build_print_button(), self._build_print_button()
-        self.panel, self.bar = self._build_panel(), self._build_bar()
+        self.panel = self._build_panel()
+        self.bar = self._build_bar()
         for edit, other in (
             (self.control_total_edit, self._bar_total_edit),
             (self._bar_total_edit, self.control_total_edit),
@@ -238,15 +237,14 @@ class PaymentBatchSummary(QObject):
 
     def _build_panel(self) -> SidePanel:
         panel = SidePanel(SIDE_PANEL_WIDTH)
-        self._title, self.number = label("", "sub"), label("", "small")
+        self._title = label("", "sub")
+        self.number = label("", "small")
         panel.set_head(4, self._title, None, self.number, 4, can_close=False)
         panel.head.setContentsMargins(12, 12, 12, 8)
         self.field = FieldRow(_("Control total (optional)"), self.control_total_edit)
-        self.entered_label, self.remaining_label, self._remaining_title = (
-            label("", "strong"),
-            label("", "strong"),
-            label("", "muted"),
-        )
+        self.entered_label = label("", "strong")
+        self.remaining_label = label("", "strong")
+        self._remaining_title = label("", "muted")
         top = Panel("surface", margins=(16, 4, 16, 12), spacing=10)
         top.add(
             self.field,
@@ -259,22 +257,22 @@ class PaymentBatchSummary(QObject):
         self.held_label = label(wrap=True)
         self._held_total = label()
         self._held_row = wrap_layout(row(ThemedIcon("clock", "info"), (self.held_label, 1), self._held_total))
-        self._deposit_section, self.checks_label = SidePanelSection(), label("", "small", wrap=True)
+        self._deposit_section = SidePanelSection()
+        self.checks_label = label("", "small", wrap=True)
         self._deposit_section.add(
             label(_("To deposit"), "small"),
             row(self.to_bank, None, self.count),
             self._held_row,
             self.checks_label,
         )
-        self.waiting, self._waiting_total = label("", "medium", wrap=True), label("", "small")
+        self.waiting = label("", "medium", wrap=True)
+        self._waiting_total = label("", "small")
         self.add_waiting_button = button(
             _("Join"), compact=True, on=self.add_waiting_requested.emit, needs=Permission.MONEY
         )
-        self._waiting_section, self._latest, self._deposit_slips = (
-            SidePanelSection(),
-            SidePanelSection(_("Latest slips")),
-            column(spacing=4),
-        )
+        self._waiting_section = SidePanelSection()
+        self._latest = SidePanelSection(_("Latest slips"))
+        self._deposit_slips = column(spacing=4)
         self._waiting_section.add(
             row(
                 IconTile("cheque", "warn", 32),
@@ -283,7 +281,8 @@ class PaymentBatchSummary(QObject):
             )
         )
         self._latest.add(self._deposit_slips)
-        self.held_section, self._held_list = SidePanelSection(_("Deferred cheques")), column(spacing=6)
+        self.held_section = SidePanelSection(_("Deferred cheques"))
+        self._held_list = column(spacing=6)
         self.held_section.add(self._held_list)
         self._parts = {
             section: wrap_layout(column(divider_line(), section, spacing=0))
@@ -296,7 +295,8 @@ class PaymentBatchSummary(QObject):
         return panel
 
     def _build_bar(self) -> QWidget:
-        self._bar_entered, self._bar_status = label("", "strong"), ElidedLabel("", "small")
+        self._bar_entered = label("", "strong")
+        self._bar_status = ElidedLabel("", "small")
         self._bar_add_button = button("", icon="cheque", on=self.add_waiting_requested.emit, needs=Permission.MONEY)
         self.more = icon_button("more", _("Other actions"), on=self.more_requested.emit, kind="secondary")
         bar = Panel("surface", margins=(0,), spacing=0)
@@ -342,10 +342,12 @@ class PaymentBatchSummary(QObject):
             self._currency_code = code
             self.control_total_edit.set_currency(get_currency(code))
             self._bar_total_edit.set_currency(get_currency(code))
-        total, entered = self.control_total(), sum_batch_lines(counted)
+        total = self.control_total()
+        entered = sum_batch_lines(counted)
         state, text = get_control_total_hint(total, counted, pending, code)
         if total is None and self.control_total_edit.text().strip():
-            state, text = "error", _("Type an amount, for example {example}.", example=get_currency(code).example)
+            state = "error"
+            text = _("Type an amount, for example {example}.", example=get_currency(code).example)
         if len(counted) < len(lines):
             text = _("The total matches, without the cheques entered earlier")
         self.field.set_state(state, text)
@@ -353,7 +355,8 @@ class PaymentBatchSummary(QObject):
         self.number.setText(batch.number if is_cheques else "")
         self.entered_label.setText(format_money(entered, code))
         left = None if total is None else total - entered
-        self._batch, self.gap = batch, abs(left or ZERO)
+        self._batch = batch
+        self.gap = abs(left or ZERO)
         self._remaining_title.setText("" if left is None else _("Left to enter") if left >= 0 else _("Too much"))
         self.remaining_label.setText("" if left is None else format_money(abs(left), code))
         self._bar_entered.setText(_("Entered: {amount}", amount=format_money(entered, code)))
@@ -370,11 +373,10 @@ class PaymentBatchSummary(QObject):
     def _update_deposit_sections(
         self, batch: PaymentBatchDetail, lines: Sequence[PaymentBatchLine], *, is_cheques: bool, is_done: bool
     ) -> None:
-        code, waiting = batch.currency, batch.waiting
-        to_deposit, held = (
-            [payment for payment in lines if not payment.kept_until],
-            [payment for payment in lines if payment.kept_until],
-        )
+        code = batch.currency
+        waiting = batch.waiting
+        to_deposit = [payment for payment in lines if not payment.kept_until]
+        held = [payment for payment in lines if payment.kept_until]
         self.to_bank.setText(format_money(sum_batch_lines(to_deposit), code))
         self.count.setText(ngettext("{count} cheque", "{count} cheques", len(to_deposit)))
         first = min((payment.kept_until for payment in held if payment.kept_until), default=batch.on)

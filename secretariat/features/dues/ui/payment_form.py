@@ -93,7 +93,8 @@ class PaymentForm(CardPanel):
         self._excluded_payment_id: int | None = None
         self._suggested_amount: Decimal | None = None
         self.keeps_input = False  # whether the other fields stay when another name is typed
-        self._is_narrow, self._duplicate_number = False, ""
+        self._is_narrow = False
+        self._duplicate_number = ""
         self._to_confirm: PaymentEntry | None = None  # possible duplicate; accepted if resubmitted unchanged
         self._double_enter_timer = make_debounce_timer(self, 0, lambda: None)  # while active, Enter is a double press
         self.method = PaymentMeansPicker(context, stretch=False)
@@ -102,7 +103,9 @@ class PaymentForm(CardPanel):
         with_accessible_name(self.paid_on, _("Received on"), width=140)
         self.name = PayerNameEdit(cache, screen)
         self.amount = MoneyEdit()
-        self.number, self.bank, self.reference = SelectOnFocusEdit(), SelectOnFocusEdit(), SelectOnFocusEdit()
+        self.number = SelectOnFocusEdit()
+        self.bank = SelectOnFocusEdit()
+        self.reference = SelectOnFocusEdit()
         self.fields: dict[QWidget, FieldRow] = {
             control: FieldRow(text, control)
             for control, text in (
@@ -120,7 +123,8 @@ class PaymentForm(CardPanel):
         self.bank.setCompleter(completer)
         self.record = button(pgettext("payment", "Record"), "primary", icon="check", on=self.submit)
         self.others: list[OtherMemberLine] = []
-        self.later, self.strip = DeferredDepositLine(today), ResultStrip("bad")
+        self.later = DeferredDepositLine(today)
+        self.strip = ResultStrip("bad")
         self.see_duplicate_link = button(
             _("See"), "link", on=lambda: self.payment_requested.emit(self._duplicate_number)
         )
@@ -514,13 +518,13 @@ class PaymentForm(CardPanel):
 
     def show_error(self, error: UserError) -> None:
         """Show why the payment was not recorded; the focus stays in the name unless a field is invalid."""
-        message, detail, tone = str(error), "", "bad"
+        message = str(error)
+        detail = ""
+        tone = "bad"
         if isinstance(error, DuplicatePaymentError):
-            detail, tone, self._to_confirm = (
-                _("If this is another payment, press Enter to record it."),
-                "warn",
-                self.read_entry(),
-            )
+            detail = _("If this is another payment, press Enter to record it.")
+            tone = "warn"
+            self._to_confirm = self.read_entry()
             self._start_double_enter_guard()
         elif isinstance(error, ValidationError):
             key, message = next((key, str(field_error)) for key, field_error in error.errors.items())
@@ -559,7 +563,8 @@ class PaymentForm(CardPanel):
         split = entry.split_own_amount(cache)
         seen_ids = {entry.party_id}
         for other in (other for other in self.others if not other.is_blank):
-            party_id, part = other.name.party_id, other.part.value() or ZERO
+            party_id = other.name.party_id
+            part = other.part.value() or ZERO
             is_new = party_id is not None and party_id not in seen_ids
             debts = apply_allocations(cache.get_account(other.name.choice).dues, split.parts)
             left = sum((debt.balance for debt in debts), ZERO)

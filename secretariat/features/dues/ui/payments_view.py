@@ -208,7 +208,8 @@ class PaymentsView(QWidget):
     def _build(self) -> None:
         empty = EmptyState("euro", _("No payment yet"), _("Record the cheques, transfers and cash you receive here."))
         make_entry_button = partial(button, _("Enter payments"), "primary", icon="plus", on=self.record_requested.emit)
-        self.entry_button, empty_button = make_entry_button(), make_entry_button()
+        self.entry_button = make_entry_button()
+        empty_button = make_entry_button()
         empty.set_actions([empty_button])
         restrict(Permission.MONEY, self.entry_button, empty_button, *self.inspector.edit_buttons)
         self.header = PageHeader(_("Payments"), export=self.export_requested.emit)
@@ -247,7 +248,8 @@ class PaymentsView(QWidget):
 
     def _show(self, loaded: tuple[tuple[PaymentRow, ...], ScaleDetail, date]) -> None:
         rows, scale, today = loaded
-        self.column_context.currency, self.column_context.today = scale.currency, today
+        self.column_context.currency = scale.currency
+        self.column_context.today = today
         self._rows = rows
         self._years = {day: scale.get_membership_year(day) for day in {payment.paid_on for payment in rows}}
         years = sorted({(year.year, year.label) for year in self._years.values()}, reverse=True)
@@ -340,7 +342,8 @@ class PaymentsView(QWidget):
 
     def _act_on_current(self, build_form: Callable[..., FormPanel], record: Callable[[Any], object]) -> None:
         if (payment := get_single_row(self.list.table, self._context)) is not None and payment.cancelled_on is None:
-            code, today = self.column_context.currency, self.column_context.today
+            code = self.column_context.currency
+            today = self.column_context.today
             self._open_form(build_form(payment, code, today, self._context.drafts), record)
 
     @needs(Permission.MONEY)
@@ -382,7 +385,9 @@ class PaymentsView(QWidget):
             self.inspector.show_row(payment, self.column_context.currency)
 
     def _show_menu(self, position: QPoint, rows: Sequence[PaymentRow]) -> None:
-        menu, payment, is_single = self.list.table.create_context_menu(rows), rows[0], len(rows) == 1
+        menu = self.list.table.create_context_menu(rows)
+        payment = rows[0]
+        is_single = len(rows) == 1
         party_id = payment.party_id if is_single else None
         if any(row.is_received for row in rows):
             menu.addAction(_("Send the payment receipt"), self.write_receipts)
@@ -399,7 +404,8 @@ class PaymentsView(QWidget):
     def _update_totals(self) -> None:
         rows = self.list.table.selected_rows()
         if len(rows) < 2:
-            rows, total = self.list.model.shown_rows(), self.list.get_total_if_filtered()
+            rows = self.list.model.shown_rows()
+            total = self.list.get_total_if_filtered()
             count_text = (
                 ngettext("{count} payment of {total}", "{count} payments of {total}", len(rows), total=total)
                 if total

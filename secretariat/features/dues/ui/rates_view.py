@@ -301,7 +301,8 @@ class NewRateDialog(ModalDialog, FormFrame):
 
     def __init__(self, parent: QWidget, context: UiContext, currency: str, scale_id: int | None) -> None:
         super().__init__(parent, _("Add a rate"), size=QSize(520, 300))
-        self._context, self._scale_id = context, scale_id
+        self._context = context
+        self._scale_id = scale_id
         self.attach_form(FormWidget(), lambda values: Rate(**values), self._add)
         self.form.add_text("name", _("Name of the rate"), missing=_("Give this rate a name."))
         amount = MoneyEdit(currency=get_currency(currency))

@@ -50,7 +50,8 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
-LEAD_WIDTH, AMOUNT_WIDTH = 256, 112
+LEAD_WIDTH = 256
+AMOUNT_WIDTH = 112
 
 
 class BracketRow(QWidget):
@@ -126,7 +127,8 @@ class BracketRow(QWidget):
         """Show an error and highlight its field; None clears the error."""
         self.message.setText(str(error or ""))
         self.message.setVisible(error is not None)
-        is_bound, is_start = isinstance(error, InvalidBracketError), isinstance(error, BracketStartError)
+        is_bound = isinstance(error, InvalidBracketError)
+        is_start = isinstance(error, BracketStartError)
         self.invalid_field = self.from_edit if is_start else self.to_edit if is_bound else self.amount
         for edit in (self.from_edit, self.to_edit, self.amount):
             set_prop(edit, state="error" if error is not None and edit is self.invalid_field else "")
@@ -165,7 +167,9 @@ class ScaleCategoryCard(CardPanel):
         parent: QWidget | None = None,
     ) -> None:
         super().__init__(margins=(16, 9, 16, 9), spacing=6, parent=parent)
-        self.category, self._currency, self._is_brief = category, currency, is_brief
+        self.category = category
+        self._currency = currency
+        self._is_brief = is_brief
         self.rows: list[BracketRow] = []
         members = ngettext("{count} active member", "{count} active members", category.member_count)
         self.add_bracket = button(_("Add a bracket"), "link", icon="plus", on=self.add_row, compact=True)
@@ -429,7 +433,9 @@ class ScaleAmountsEditor(QWidget):
     def __init__(self, after: QWidget) -> None:
         """Create the editor, placed ``after`` the given widget in the tab order."""
         super().__init__()
-        self._after, self._box, self._reductions_box = after, column(spacing=10), column()
+        self._after = after
+        self._box = column(spacing=10)
+        self._reductions_box = column()
         self.add_rate = button(_("Add a rate"), "link", icon="plus", compact=True)
         self.activities_link = button(_("Activities charged on top of the rate…"), "link", compact=True)
         self.setLayout(
@@ -479,7 +485,8 @@ class ScaleAmountsEditor(QWidget):
 
     def validate(self, *, with_amounts: bool) -> QWidget | None:
         """Show the error of each bracket and return the first invalid field, or None."""
-        errors, first = find_bracket_errors(self.value()[0]), None
+        errors = find_bracket_errors(self.value()[0])
+        first = None
         for index, bracket in enumerate(self.rows()):
             error = errors.get(index) or (
                 bracket.find_amount_error() if with_amounts or bracket.has_unparsed_amount else None
@@ -537,11 +544,13 @@ class ScaleAmountsEditor(QWidget):
         """Move the focus by keyboard from an amount to the next, the previous or a control beside it."""
         if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return False
-        modifiers, rows = event.modifiers() & ~Qt.KeyboardModifier.KeypadModifier, list(self.rows())
+        modifiers = event.modifiers() & ~Qt.KeyboardModifier.KeypadModifier
+        rows = list(self.rows())
         index = next((index for index, bracket in enumerate(rows) if bracket.amount is watched), None)
         if index is None:
             return False
-        current, targets = rows[index], list[QWidget]()
+        current = rows[index]
+        targets = list[QWidget]()
         cursor = None if modifiers or current.amount.hasSelectedText() else current.amount.cursorPosition()
         if event.key() == Qt.Key.Key_Backtab or (
             event.key() in _NEXT_KEYS and modifiers == Qt.KeyboardModifier.ShiftModifier

@@ -58,7 +58,8 @@ from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-_LIST_WIDTH, _NAME_WIDTH = 200, 140
+_LIST_WIDTH = 200
+_NAME_WIDTH = 140
 _MIN_WIDTH_FOR_LIST = 1340
 
 
@@ -76,9 +77,13 @@ class ScaleFrame(QWidget):
 
     def __init__(self, body: Panel, head: QWidget) -> None:
         super().__init__()
-        self._body, self._head, self._is_narrow, self.can_save = body, head, False, False
+        self._body = body
+        self._head = head
+        self._is_narrow = False
+        self.can_save = False
         self._scales: Sequence[ScaleRow] = ()
-        self._group, self._list = QButtonGroup(self), column(spacing=2)
+        self._group = QButtonGroup(self)
+        self._list = column(spacing=2)
         self.new = button(_("New scale"), icon="plus", on=self.new_requested.emit, needs=Permission.MONEY)
         side = Panel("surface", margins=(12, 14, 12, 12), spacing=8)
         side.setFixedWidth(_LIST_WIDTH)
@@ -185,7 +190,8 @@ class ScaleFrame(QWidget):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Collapse the list of scales into the bar as the window narrows."""
         super().resizeEvent(event)
-        is_narrow, has_list = self.width() < NARROW, self.width() >= _MIN_WIDTH_FOR_LIST
+        is_narrow = self.width() < NARROW
+        has_list = self.width() >= _MIN_WIDTH_FOR_LIST
         self._side.setVisible(has_list)
         self.choice.setVisible(not has_list)
         if is_narrow != self._is_narrow:
@@ -197,7 +203,8 @@ class ScaleFrame(QWidget):
             self._update_save_buttons()
 
 
-_FORECAST_DELAY_MS, _BUSY_DELAY_MS = 200, 600
+_FORECAST_DELAY_MS = 200
+_BUSY_DELAY_MS = 600
 
 
 class ScaleView(QWidget):
@@ -244,7 +251,8 @@ class ScaleView(QWidget):
         self.setLayout(column(self.frame, spacing=0))
 
     def _connect(self) -> None:
-        frame, go = self.frame, self._context.go_to
+        frame = self.frame
+        go = self._context.go_to
         self.form.changed.connect(lambda _key: self._on_edited())
         self.form.submitted.connect(self.save)
         self.name.textChanged.connect(frame.set_draft_name)
@@ -381,7 +389,8 @@ class ScaleView(QWidget):
     def _begin_new_scale(self, day: date, prorata: Prorata, amounts: Amounts) -> None:
         """Start a new scale, effective from the start of the membership year that contains ``day``."""
         assert self._detail is not None
-        self._current_scale, year = None, self._detail.get_membership_year(day)
+        self._current_scale = None
+        year = self._detail.get_membership_year(day)
         self._show_list()
         self._fill(_("Scale {year}", year=year.label), year.starts_on, prorata, amounts, is_used=False)
         self._is_dirty = True
@@ -460,7 +469,8 @@ class ScaleView(QWidget):
         if invalid_field is not None:
             invalid_field.setFocus()
             return None
-        (lines, rules), current = self.amounts.value(), self._current_scale
+        lines, rules = self.amounts.value()
+        current = self._current_scale
         try:
             return SaveScale(
                 id=current.id if current is not None else None,
@@ -499,7 +509,8 @@ class ScaleView(QWidget):
         """Delete the displayed scale; the notification offers to undo this."""
         if self._current_scale is None:
             return
-        app, command = self._app, DeleteScale(id=self._current_scale.id, version=self._current_scale.version)
+        app = self._app
+        command = DeleteScale(id=self._current_scale.id, version=self._current_scale.version)
         self._is_dirty = False
         act(self._context, lambda _progress: app.dues.delete_scale(command), on_refused=self._show_error, owner=self)
 
@@ -517,7 +528,9 @@ class ScaleView(QWidget):
 
     def _reapply_edits(self, detail: ScaleDetail) -> None:
         """Reapply the user's edits on top of a scale that someone else changed meanwhile."""
-        current, amounts, edits = self._current_scale, self.amounts.value(), self.form.build_draft()
+        current = self._current_scale
+        amounts = self.amounts.value()
+        edits = self.form.build_draft()
         amounts_changed = amounts != self._initial_amounts
         self._detail = detail
         stored = next((scale for scale in detail.scales if current is not None and scale.id == current.id), None)

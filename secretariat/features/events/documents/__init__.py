@@ -37,7 +37,8 @@ def build_event_attendance_sheet(
     Arrival times are included. With ``half_days``, the trainer also signs for each one. The names of
     ``members`` are listed if nobody is registered.
     """
-    event, signing = detail.row, _build_signature_headings(detail.row, half_days)
+    event = detail.row
+    signing = _build_signature_headings(detail.row, half_days)
     hours = f"{format_time(event.starts_at.time())} – {format_time(event.ends_at.time())}"
     days = format_long_date(event.starts_on)
     if event.ends_on != event.starts_on:
@@ -103,7 +104,8 @@ def format_event_dates(event: EventRow) -> str:
 
 def format_event_schedule(event: EventRow) -> str:
     """Format an event's dates and times, such as « le jeudi 14 janvier 2027, de 8 h 30 à 10 h »."""
-    starts, ends = format_time(event.starts_at.time()), format_time(event.ends_at.time())
+    starts = format_time(event.starts_at.time())
+    ends = format_time(event.ends_at.time())
     if event.starts_on == event.ends_on:
         return _("on {day}, from {start} to {end}", day=format_long_date(event.starts_on), start=starts, end=ends)
     return _(

@@ -90,9 +90,12 @@ class _BadgePainter:
 
     def __init__(self, pdf: PdfWriter, document: EventBadges, sheet: LabelSheet) -> None:
         self._accent = document.issuer.accent
-        self._wide, self._bottom = sheet.width - 2 * CARD_PADDING, sheet.height - CARD_PADDING
+        self._wide = sheet.width - 2 * CARD_PADDING
+        self._bottom = sheet.height - CARD_PADDING
         self._scale = min(1.0, (sheet.height - 2 * CARD_PADDING) / (_FULL_HEIGHT - 2 * CARD_PADDING))
-        issuer, canvas, scale = document.issuer, pdf.new_canvas(), self._scale
+        issuer = document.issuer
+        canvas = pdf.new_canvas()
+        scale = self._scale
         left = (
             CARD_PADDING
             + 2.0
@@ -132,8 +135,11 @@ class _BadgePainter:
         canvas.draw_shared(self._head, dx=x, dy=y, is_under=True)
         if not badge.token:
             return
-        left, bottom, scale = x + CARD_PADDING, y + self._bottom, self._scale
-        code, code_top = qr_code(badge.token), bottom - QR_SIDE
+        left = x + CARD_PADDING
+        bottom = y + self._bottom
+        scale = self._scale
+        code = qr_code(badge.token)
+        code_top = bottom - QR_SIDE
         quiet = QR_SIDE / code.size * QUIET_MODULES
         beside = self._wide - QR_SIDE - quiet
         baseline = y + CARD_PADDING + 17.5 * scale

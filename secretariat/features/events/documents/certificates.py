@@ -132,7 +132,8 @@ def build_completion_certificates(
 
 
 def _build_certificate(detail: HalfDaysDetail, row: RegistrationRow) -> TraineeCertificate:
-    first_day, attended = detail.event.starts_on, detail.attended[row.id]
+    first_day = detail.event.starts_on
+    attended = detail.attended[row.id]
     length = format_total_duration(attended)
     if attended != detail.half_days:
         length = _(

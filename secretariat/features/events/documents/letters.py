@@ -34,7 +34,8 @@ class EventLetters(LetterCorrespondence):
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the remote attendance link, unless the person is waitlisted or the event is called off."""
-        person, link = self.people.get(addressee.party_id), self.event_detail.link
+        person = self.people.get(addressee.party_id)
+        link = self.event_detail.link
         if placeholder != LINK or not link or (person is not None and person.state is RegistrationState.WAITING):
             return None
         return (
@@ -48,7 +49,9 @@ class EventLetters(LetterCorrespondence):
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Build the merge values for the event and for the addressee's registration and balance."""
-        detail, event, person = self.event_detail, self.event_detail.row, self.people.get(addressee.party_id)
+        detail = self.event_detail
+        event = self.event_detail.row
+        person = self.people.get(addressee.party_id)
         price = max(person.price - person.paid, ZERO) if person is not None else ZERO
         reader = self.readers[addressee.party_id]
         return {

@@ -144,9 +144,11 @@ def load_registration_rows(session: Session, event_id: int) -> tuple[Registratio
     _row, _civility, _key, zone, starts_at = records[0]
     local = ZoneInfo(zone)
     numbers = _load_member_numbers(session, event_id, starts_at.astimezone(local).date())
-    has_money, of_event = any(record[0].receivable_id for record in records), Registration.event_id == event_id
+    has_money = any(record[0].receivable_id for record in records)
+    of_event = Registration.event_id == event_id
     payments = load_registration_payments(session, of_event) if has_money else {}
-    rows, left = [], load_amounts_left(session, of_event) if has_money else {}
+    rows = []
+    left = load_amounts_left(session, of_event) if has_money else {}
     for row, civility, sort_key, *_event in records:
         rows.append(
             copy_fields(
@@ -170,7 +172,8 @@ def load_registration_rows(session: Session, event_id: int) -> tuple[Registratio
 
 def count_year_events(session: Session, year: int, *, now: datetime) -> YearCounts:
     """Count an association year's events, except drafts, cancelled and undated ones (domain 10.3)."""
-    period, zone = load_year_starting_in(session, year), load_zone_and_currency(session)[0]
+    period = load_year_starting_in(session, year)
+    zone = load_zone_and_currency(session)[0]
     first, last = (local_time_to_utc(day, time(), zone) for day in (period.starts_on, period.ends_on + timedelta(1)))
     is_held = or_(Event.ends_at <= now, Event.state == EventState.HELD)
     query = select(func.count(), func.count().filter(is_held)).where(
@@ -411,7 +414,8 @@ def load_event_kinds(session: Session) -> tuple[EventKindRow, ...]:
     custom = sorted(
         (record for record in records if record.delivered is None), key=lambda record: normalize(record.name)
     )
-    member_kind, has_commissions = load_member_kind(session), "volunteering" in load_enabled_features(session)
+    member_kind = load_member_kind(session)
+    has_commissions = "volunteering" in load_enabled_features(session)
     own_names = {group_key(record.name) for record in records}  # an older file may have its own « Stage »
     built_in = [
         kind

@@ -69,7 +69,8 @@ def load_half_days_detail(session: Session, event_id: int, *, now: datetime) -> 
 
     Only participants marked present have attendance. With a single half-day, being checked in counts as attending it.
     """
-    event, rows = queries.load_event_row(session, event_id, now=now), load_half_days(session, event_id)
+    event = queries.load_event_row(session, event_id, now=now)
+    rows = load_half_days(session, event_id)
     half_days = tuple(rows) or guess_half_days(event.starts_at, event.ends_at)
     attendances = {
         (attendance.registration_id, attendance.half_day_id)

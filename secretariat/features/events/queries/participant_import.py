@@ -92,7 +92,8 @@ def load_directory_index(session: Session) -> DirectoryIndex:
     )
     people = []
     for id_, name, own_email, civility, extra, firm_id, function, email in session.execute(query):
-        firm, emails = firms.get(firm_id), tuple(filter(None, (email, own_email)))
+        firm = firms.get(firm_id)
+        emails = tuple(filter(None, (email, own_email)))
         person = IndexedPerson(id_, name, emails=emails, is_feminine=infer_gender(civility) is Gender.WOMAN)
         former_names, other_emails, member_numbers = list_other_identities(id_, extra)
         person = person._replace(former_names=former_names, other_emails=other_emails, numbers=member_numbers)
@@ -109,11 +110,10 @@ def load_participant_import_context(
 
     Raises ``UserError`` if the list is not usable for this event.
     """
-    index, prices = load_directory_index(session), load_event_prices(session, event)
-    currency, local_now = (
-        get_currency(queries.load_zone_and_currency(session)[1]),
-        now.astimezone(ZoneInfo(event.time_zone)),
-    )
+    index = load_directory_index(session)
+    prices = load_event_prices(session, event)
+    currency = get_currency(queries.load_zone_and_currency(session)[1])
+    local_now = now.astimezone(ZoneInfo(event.time_zone))
     table_context = ParticipantTableContext(event.title, prices, currency, local_now, command.values)
     lines, questions = _parse_lines(command, table_context, index)
     matches = match_participants(lines, index)
@@ -185,7 +185,8 @@ def _sort_namesakes_by_visits(match: ParticipantMatch, visits: Mapping[int | Non
 def _parse_lines(
     command: ImportParticipants, context: ParticipantTableContext, index: DirectoryIndex
 ) -> tuple[list[ParticipantLine], list[ValueQuestion]]:
-    file, text = command.file, command.text
+    file = command.file
+    text = command.text
     lines, questions = parse_participant_table(file.table, file.held, context) if file else ([], [])
     if (cells := parse_pasted_cells(text)) is None:
         return lines + parse_participant_text(text, index), questions
@@ -200,7 +201,8 @@ def _parse_lines(
 
 def _build_registration_snapshot(row: RegistrationRow) -> PlannedRegistration:
     by_ticket: dict[str, Decimal] = {}
-    at_bank, by_hand = ZERO, []
+    at_bank = ZERO
+    by_hand = []
     for payment in row.payments:
         # A ticket site's statement may have been imported first: its lines are those of the registration's ticket.
         is_from_statement = payment.is_online and not (payment.ticket or payment.is_editable)

@@ -69,7 +69,8 @@ def load_price_categories(
 
     Non-members are omitted. Dues are checked only if guests pay more: being late must never lower the price.
     """
-    ids, categories = sorted(filter(None, party_ids)), dict[int, ParticipantPriceCategory]()
+    ids = sorted(filter(None, party_ids))
+    categories = dict[int, ParticipantPriceCategory]()
     checks_dues = prices.member < prices.guest and late_pay_as_guests(session)
     for start in range(0, len(ids), _CHUNK):
         active = (Membership.party_id.in_(ids[start : start + _CHUNK]), Membership.state == State.ACTIVE)
@@ -103,7 +104,8 @@ def load_registration_payments(
     session: Session, *conditions: ColumnElement[bool]
 ) -> defaultdict[int, list[TicketPaymentEntry]]:
     """Load the payments and refunds of the matching registrations by id, oldest first; cancelled ones are left out."""
-    original, total = alias(Transaction, "original"), func.sum(Split.amount, type_=Cents)
+    original = alias(Transaction, "original")
+    total = func.sum(Split.amount, type_=Cents)
     query = (
         select_splits(Registration.id, total, original, Account.kind)
         .join(Registration, Registration.receivable_id == Split.receivable_id)

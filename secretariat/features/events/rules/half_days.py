@@ -6,10 +6,12 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
-_USUAL_DAY, _LUNCH = (time(9), time(17)), (time(12, 30), time(13, 30))
+_USUAL_DAY = (time(9), time(17))
+_LUNCH = (time(12, 30), time(13, 30))
 # a day that starts by the first time and lasts until the second has a lunch break
 _WHOLE_DAY = time(11, 30), time(14, 30)
-_WEEK, _SATURDAY = 7, 5
+_WEEK = 7
+_SATURDAY = 5
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -51,7 +53,8 @@ def guess_half_days(starts_at: datetime, ends_at: datetime) -> tuple[HalfDayHour
     weekends, and altogether if the event spans more than a week.
     """
     last = count_event_days(starts_at, ends_at) - 1
-    starts, ends = starts_at.time(), ends_at.time()
+    starts = starts_at.time()
+    ends = ends_at.time()
     if ends == time():
         starts, ends = _USUAL_DAY if starts == time() else (starts, time(23, 59))
     # From Monday at 14:00 to Tuesday at 12:00: the hours are those of the first and of the last day only.
@@ -59,7 +62,8 @@ def guess_half_days(starts_at: datetime, ends_at: datetime) -> tuple[HalfDayHour
     between = [day for day in range(1, last) if last < _WEEK and (starts_at.weekday() + day) % _WEEK < _SATURDAY]
     half_days: list[HalfDayHours] = []
     for day in sorted({0, *between, last}):
-        begin, end = starts if day == 0 else opens, ends if day == last else closes
+        begin = starts if day == 0 else opens
+        end = ends if day == last else closes
         if begin <= _WHOLE_DAY[0] and end >= _WHOLE_DAY[1]:
             half_days += [HalfDayHours(day, begin, _LUNCH[0]), HalfDayHours(day, _LUNCH[1], end)]
         elif begin < end:

@@ -113,7 +113,8 @@ def format_frequency(frequency: Frequency, first: date) -> str:
 
 def format_date_count(days: Sequence[date]) -> str:
     """Say how many events these dates make: « 12 événements, du 02/09/2027 au 18/11/2027. »"""
-    first, last = format_short_date(min(days)), format_short_date(max(days))
+    first = format_short_date(min(days))
+    last = format_short_date(max(days))
     return ngettext(
         "{count} event, on {first}.", "{count} events, from {first} to {last}.", len(days), first=first, last=last
     )

@@ -157,7 +157,8 @@ def count_catering_requests(
 
     Returns {question: [(answer, count), …]}, most frequent answer first.
     """
-    option_names, counts = list_form_questions(ticket_types, ()), {}
+    option_names = list_form_questions(ticket_types, ())
+    counts = {}
     for question in list_form_questions(ticket_types, answers):
         if question in option_names or any(
             word.startswith(_FOOD_PREFIXES) for word in (*split_words(question), name_key(question))

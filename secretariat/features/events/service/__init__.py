@@ -361,7 +361,8 @@ class EventsService(EventKindActions, RegistrationActions):
         with self._store.write(N_("{count} events added"), count=len(events)) as unit:
             zone, code = queries.load_zone_and_currency(unit.session)
             ids = unit.allocate_ids(Event, len(events))
-            rows, people = [], []
+            rows = []
+            people = []
             for event_id, bulk in zip(ids, events, strict=True):
                 values = {"time_zone": zone, **_build_column_values(unit, bulk.details, zone, code)}
                 name = f"{bulk.details.title}|{values['starts_at'].isoformat()}|{event_id}"
@@ -369,7 +370,8 @@ class EventsService(EventKindActions, RegistrationActions):
                 rows.append({"id": event_id, "uid": uid, "state": bulk.state, "changed_at": unit.now, **values})
                 people.extend(build_registration_values(event_id, bulk, values))
             unit.insert_rows(Event, rows)
-            ledger, imported = TicketLedger(unit), (row for bulk in events for row in bulk.registrations)
+            ledger = TicketLedger(unit)
+            imported = (row for bulk in events for row in bulk.registrations)
             paid = [
                 TicketMoney(id_, values["price"], row.paid_on, PaymentMethod.CARD, is_online=True)
                 for row, values, id_ in zip(imported, people, ledger.insert_registrations(people), strict=True)
@@ -446,8 +448,13 @@ def _copy_event(unit: WriteUnit, source: Event, day: date, *, title: str = "") -
     """Copy an event, its options and its half-days to a date, at the same local hours; None if it is already there."""
     starts, ends = (moment.astimezone(ZoneInfo(source.time_zone)) for moment in (source.starts_at, source.ends_at))
     copy = Event(**Event.column_values(source))
-    copy.title, copy.link, copy.state, copy.copied_from_id = title or source.title, "", EventState.OPEN, None
-    copy.uid, copy.sequence, copy.changed_at = f"{uuid.uuid4()}@secretariat", 0, unit.now
+    copy.title = title or source.title
+    copy.link = ""
+    copy.state = EventState.OPEN
+    copy.copied_from_id = None
+    copy.uid = f"{uuid.uuid4()}@secretariat"
+    copy.sequence = 0
+    copy.changed_at = unit.now
     copy.starts_at = local_time_to_utc(day, starts.time(), source.time_zone)
     copy.ends_at = local_time_to_utc(day + (ends.date() - starts.date()), ends.time(), source.time_zone)
     namesakes = select(Event.id).filter_by(title=copy.title, starts_at=copy.starts_at, place=copy.place)

@@ -78,7 +78,9 @@ class AttendanceService(BaseService):
                 message = N_("Another half-day overlaps these times ({hours}). Change that one first.")
                 raise ValidationError({"starts": UserError(message, hours=format_time_range(other.starts, other.ends))})
             row = HalfDay(event_id=event.id) if command.replaces is None else rows[command.replaces]
-            row.days_after, row.starts, row.ends = hours.day, hours.starts, hours.ends
+            row.days_after = hours.day
+            row.starts = hours.starts
+            row.ends = hours.ends
             unit.add(row)
 
     def remove_half_day(self, event_id: int, hours: HalfDayHours) -> None:
@@ -128,7 +130,8 @@ class AttendanceService(BaseService):
                 if is_present:
                     person.state = RegistrationState.PRESENT
                 elif person.state is RegistrationState.PRESENT and not other_half_days and not was_checked_in:
-                    person.state, person.arrived_at = RegistrationState.REGISTERED, None
+                    person.state = RegistrationState.REGISTERED
+                    person.arrived_at = None
             if len(registration_ids) == 1:
                 message = N_("Attendance of {name} recorded") if is_present else N_("Attendance of {name} removed")
                 unit.label(message, name=person.name)
@@ -149,7 +152,8 @@ class AttendanceService(BaseService):
         with self._store.read() as unit:
             detail = load_half_days_detail(unit.session, event_id, now=self._store.clock.now())
             stationery = association_queries.load_stationery(unit.session, self._today(unit), self._store.person)
-        event, last = detail.event, detail.half_days[-1]
+        event = detail.event
+        last = detail.half_days[-1]
         if last.day >= count_event_days(event.starts_at, event.ends_at):
             raise CertificateUnavailableError(
                 _OUTSIDE_EVENT_MESSAGE, day=format_date(last.compute_date(event.starts_on))
@@ -169,8 +173,6 @@ class AttendanceService(BaseService):
         """
         with self._store.read() as unit:
             detail = queries.load_event_detail(unit.session, event_id, now=self._store.clock.now())
-            association, logo = (
-                association_queries.load_association_detail(unit.session),
-                association_queries.load_logo(unit.session),
-            )
+            association = association_queries.load_association_detail(unit.session)
+            logo = association_queries.load_logo(unit.session)
         return build_badges(association, logo, detail, only=only, blank=blank)

@@ -27,7 +27,8 @@ from secretariat.features.members.queries.addressees import LETTER_RECIPIENT_ROL
 from secretariat.features.members.rules import ContactRoleKind
 from secretariat.formats.icalendar_writer import build_calendar_bytes
 
-_WAITING, _PRESENT_STATES = RegistrationState.WAITING, frozenset({RegistrationState.PRESENT})
+_WAITING = RegistrationState.WAITING
+_PRESENT_STATES = frozenset({RegistrationState.PRESENT})
 _RECIPIENT_STATES = {REGISTRATION.name: EXPECTED | {_WAITING}, CHANGE.name: OCCUPYING_STATES | {_WAITING}}
 
 
@@ -45,7 +46,8 @@ class EventLettersService(LetterServiceBase):
             only: Registration ids to write to, even if they already received the message.
         """
         with self._store.read() as unit:
-            session, on = unit.session, self._today(unit)
+            session = unit.session
+            on = self._today(unit)
             detail = queries.load_event_detail(session, event_id, now=self._store.clock.now())
             kinds = (CHANGE,) if detail.row.state in CALLED_OFF_STATES else TEMPLATES
             kind = kind or _choose_template_type(session, detail, on).name

@@ -145,7 +145,8 @@ class ParticipantImportActions(BaseService):
         ``InvalidParticipantListError``, or ``RegistrationsClosedError`` for a cancelled event.
         """
         with self._store.read() as unit:
-            session, now = unit.session, self._store.clock.now()
+            session = unit.session
+            now = self._store.clock.now()
             row = queries.load_event_row(session, command.event_id, now=now)
             context = load_participant_import_context(
                 session, _check_not_cancelled(unit.get(Event, row.id)), command, now
@@ -212,7 +213,8 @@ def _write_registrations(
             continue
         row = unit.get(Registration, registration.id)
         if row.state is RegistrationState.CANCELLED and registration.state is not row.state:
-            row.registered_at, row.is_walk_in = unit.now, False
+            row.registered_at = unit.now
+            row.is_walk_in = False
         if registration.state is not RegistrationState.PRESENT:
             row.arrived_at = None
         for name, value in values.items():
@@ -240,12 +242,17 @@ def _write_contacts(unit: WriteUnit, steps: Sequence[ParticipantImportStep], tod
         return {}
     last = select(Contact.organisation_id, func.max(Contact.position)).group_by(Contact.organisation_id)
     positions = dict(unit.session.execute(last).all())
-    ids, people, contacts = unit.allocate_ids(Party, len(new)), [], []
+    ids = unit.allocate_ids(Party, len(new))
+    people = []
+    contacts = []
     for id_, (registration, line) in zip(ids, new, strict=True):
-        parts, firm_id = split_full_name(line.name), registration.who.organisation_id or 0
-        first, family = parts.first_name, parts.last_name
+        parts = split_full_name(line.name)
+        firm_id = registration.who.organisation_id or 0
+        first = parts.first_name
+        family = parts.last_name
         if line.number:  # a file's columns identify the last name
-            first, family = line.name.removesuffix(line.last_name).strip(), line.last_name
+            first = line.name.removesuffix(line.last_name).strip()
+            family = line.last_name
         contact = NewContact(first_name=first, last_name=family, email=line.own_email)
         positions[firm_id] = positions.get(firm_id, -1) + 1
         people.append(build_person_values(id_, contact))
@@ -258,7 +265,8 @@ def _write_contacts(unit: WriteUnit, steps: Sequence[ParticipantImportStep], tod
 def _write_payments(
     unit: WriteUnit, context: ParticipantImportContext, steps: Sequence[ParticipantImportStep], ids: dict[object, int]
 ) -> None:
-    ledger, entries = TicketLedger(unit), []
+    ledger = TicketLedger(unit)
+    entries = []
     for step in steps:
         if step.registration is None or not step.money:
             continue
@@ -270,7 +278,8 @@ def _write_payments(
             entries.append(money._replace(ticket=line.ticket, reference=line.reference))
             continue
         payment = unit.get(Transaction, step.replaced_payment.id)
-        payment.ticket, payment.reference = line.ticket, payment.reference or line.reference
+        payment.ticket = line.ticket
+        payment.reference = payment.reference or line.reference
         is_movable = step.replaced_payment.is_editable and payment.account_id and payment.paid_on >= ledger.open_on
         if line.is_online and is_movable:
             payment.account_id = get_online_account_id(unit, "")

@@ -56,7 +56,10 @@ class HalfDayCheckIn:
     """Mark attendance at the current half-day. Create it before changing any registration."""
 
     def __init__(self, unit: WriteUnit, detail: HalfDaysDetail, hours: HalfDayHours, row: HalfDay) -> None:
-        self._unit, self._attended, self._hours, self._id = unit, detail.attended, hours, row.id
+        self._unit = unit
+        self._attended = detail.attended
+        self._hours = hours
+        self._id = row.id
 
     def has_attended(self, person: Registration) -> bool:
         return self._hours in self._attended.get(person.id, ())
@@ -298,7 +301,8 @@ class RegistrationActions(BaseService):
                     )
                 )
             needs_place = state in {RegistrationState.REGISTERED, RegistrationState.CONFIRMED}
-            row.state, row.arrived_at = RegistrationState.WAITING if needs_place else state, None
+            row.state = RegistrationState.WAITING if needs_place else state
+            row.arrived_at = None
             unit.session.flush()
             if (
                 needs_place
@@ -434,7 +438,8 @@ def _build_or_reuse_registration(unit: WriteUnit, event: Event, command: Registe
     former = next((unit.get(Registration, duplicate.id) for duplicate in duplicates if duplicate.paid), None)
     if former is None:
         return row
-    former.registered_at, former.is_walk_in = unit.now, False
+    former.registered_at = unit.now
+    former.is_walk_in = False
     for name in Registration.column_values(command).keys() - {"name"}:
         setattr(former, name, getattr(row, name) or getattr(former, name))
     return former

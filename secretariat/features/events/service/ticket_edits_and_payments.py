@@ -84,8 +84,12 @@ class TicketsService(ParticipantImportActions):
                 email = _relink_registration(unit, row, command)
             elif command.name != row.name and row.person_id and command.renaming is RenameReason.MISSPELT:
                 _rename_person(unit, row, command.name)
-            row.name, row.folded_name, row.email = capitalize_name(command.name), name_key(command.name), email
-            row.tariff, row.options, row.note = command.tariff, dict(command.options) or None, command.note
+            row.name = capitalize_name(command.name)
+            row.folded_name = name_key(command.name)
+            row.email = email
+            row.tariff = command.tariff
+            row.options = dict(command.options) or None
+            row.note = command.note
             if command.price is None:
                 prices = load_event_prices(unit.session, event)
                 base_price = prices.get_base_price(
@@ -101,10 +105,8 @@ class TicketsService(ParticipantImportActions):
         Raises ``ValidationError`` for a future date or more than was paid, and a ``UserError`` for a likely duplicate.
         """
         with self._store.write("") as unit:
-            row, amount = (
-                _lock_registration(unit, command.registration_id),
-                _validate_amount(unit, "amount", command.amount),
-            )
+            row = _lock_registration(unit, command.registration_id)
+            amount = _validate_amount(unit, "amount", command.amount)
             code = queries.load_zone_and_currency(unit.session)[1]
             if command.paid_on > self._today(unit):
                 raise ValidationError(
@@ -230,13 +232,15 @@ def _relink_registration(unit: WriteUnit, row: Registration, command: EditRegist
 
     Returns the e-mail address to use, which is never that of the replaced person.
     """
-    is_renamed, email = name_key(command.name) != row.folded_name, command.email
+    is_renamed = name_key(command.name) != row.folded_name
+    email = command.email
     if row.person_id is not None and is_renamed and command.renaming is None:
         raise ValidationError(
             {"renaming": UserError(N_("Choose whether the name was misspelt or somebody else is coming instead."))}
         )
     index = load_directory_index(unit.session)
-    person_id, firm = row.person_id, index.find_firm(command.organisation_name)
+    person_id = row.person_id
+    firm = index.find_firm(command.organisation_name)
     firm_id = row.organisation_id if command.organisation_name == row.organisation_name else firm and firm.id
     if person_id is None or (is_renamed and command.renaming is RenameReason.REPLACED):
         email = email if person_id is None or email != row.email else ""
@@ -259,12 +263,17 @@ def _relink_registration(unit: WriteUnit, row: Registration, command: EditRegist
         raise ValidationError(
             {"name": AlreadyRegisteredError(message, name=capitalize_name(command.name), title=event.title)}
         )
-    row.person_id, row.organisation_id, row.organisation_name = person_id, firm_id, organisation_name
+    row.person_id = person_id
+    row.organisation_id = firm_id
+    row.organisation_name = organisation_name
     return email
 
 
 def _rename_person(unit: WriteUnit, row: Registration, name: str) -> None:
-    person, parts = unit.get(Party, row.person_id or 0), split_full_name(capitalize_name(name))
-    before, person.first_name, person.last_name = person.name, parts.first_name, parts.last_name
+    person = unit.get(Party, row.person_id or 0)
+    parts = split_full_name(capitalize_name(name))
+    before = person.name
+    person.first_name = parts.first_name
+    person.last_name = parts.last_name
     update_party_names(person)
     record_rename(unit, person, before)

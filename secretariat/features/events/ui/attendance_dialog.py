@@ -34,7 +34,9 @@ class EventAttendanceDialog(ModalDialog):
     ) -> None:
         subtitle = f"{detail.row.title} · {format_long_date(detail.row.starts_on)}"
         super().__init__(parent, _("Who was present?"), subtitle, size=QSize(640, 700))
-        self._context, self._event_id, self._people = context, detail.row.id, list(people)
+        self._context = context
+        self._event_id = detail.row.id
+        self._people = list(people)
         self._ticked = {person.id for person in people if person.is_present}
         self.search = SearchField(_("Find a member, or type a guest’s name"))
         self.add_guest = button(_("Add as a guest"), icon="plus", on=self._add_guest)
@@ -144,7 +146,9 @@ class EventAttendanceDialog(ModalDialog):
         ]
 
     def _save(self) -> None:
-        events, changes, charges = self._context.opened.events, self._list_changes(), self.charges_price.isChecked()
+        events = self._context.opened.events
+        changes = self._list_changes()
+        charges = self.charges_price.isChecked()
         if not changes:
             self.accept()
             return

@@ -62,8 +62,10 @@ class BadgesDialog(LabelSheetDialog):
 
     def load(self) -> None:
         """Build the badges for the chosen options in the background."""
-        attendance, event_id = self.context.opened.attendance, self._detail.row.id
-        only, blank = self.form.value("only"), self.form.value("blank") or 0
+        attendance = self.context.opened.attendance
+        event_id = self._detail.row.id
+        only = self.form.value("only")
+        blank = self.form.value("blank") or 0
         act(
             self.context,
             lambda _progress: attendance.build_badges(event_id, only=only, blank=blank),
@@ -71,8 +73,10 @@ class BadgesDialog(LabelSheetDialog):
         )
 
     def _on_loaded(self, badges: EventBadges) -> None:
-        self._badges, event = badges, self._detail.row
-        count, waiting = len(badges.badges), event.counts.waiting if self.form.value("only") is None else 0
+        self._badges = badges
+        event = self._detail.row
+        count = len(badges.badges)
+        waiting = event.counts.waiting if self.form.value("only") is None else 0
         summary = ngettext("{count} badge", "{count} badges", count)
         left_out = ngettext(
             "{count} person on the waiting list gets no badge.",

@@ -39,7 +39,8 @@ def shorten_similar_titles(entries: Iterable[EventCalendarEntry]) -> dict[str, s
     titles = sorted({entry.title for entry in entries}, key=normalize)
     short_titles = {title: title for title in titles}
     for before, title in pairwise(titles):
-        first, second = before.split(), title.split()
+        first = before.split()
+        second = title.split()
         pairs = zip(map(normalize, first), map(normalize, second), strict=False)
         common = len(list(takewhile(lambda pair: pair[0] == pair[1], pairs)))
         for title_words, name in ((first, before), (second, title)):
@@ -105,8 +106,10 @@ def load_year_calendar(app: Application, year: int) -> YearCalendar:
     """Load a year of events and meetings; runs outside the UI thread."""
     seasons = app.association.period(date(year, 1, 1)), app.association.period(date(year, 12, 31))
     # The weeks at both ends of the year show days of its neighbours.
-    first, last = seasons[0].starts_on - timedelta(days=7), seasons[1].ends_on + timedelta(days=7)
-    defaults, features = app.events.defaults(), app.enabled_features
+    first = seasons[0].starts_on - timedelta(days=7)
+    last = seasons[1].ends_on + timedelta(days=7)
+    defaults = app.events.defaults()
+    features = app.enabled_features
     loaders = EVENT_ORGANISERS.enabled(features)
     events = [build_event_entry(row if loaders else replace(row, body="")) for row in app.events.rows(first, last)]
     others = [entry for load in CALENDAR_ENTRIES.enabled(features) for entry in load(app, first, last)]

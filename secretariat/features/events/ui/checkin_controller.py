@@ -48,7 +48,9 @@ class EventCheckInController(QObject):
         self, context: UiContext, result: CheckInResultBanner, participant_actions: ParticipantActions
     ) -> None:
         super().__init__(result)
-        self._context, self._result, self._participant_actions = context, result, participant_actions
+        self._context = context
+        self._result = result
+        self._participant_actions = participant_actions
         self._last_checked_in_id: int | None = None
         self.detail: EventDetail | None = None
         result.undo_requested.connect(self._undo_last)
@@ -124,7 +126,8 @@ class EventCheckInController(QObject):
     def _run(
         self, work: Callable[[Application], Any], on_done: Callable[[Any], object], **error_follow_up: Any
     ) -> None:
-        app, on_error = self._context.app, partial(self._show_error, **error_follow_up)
+        app = self._context.app
+        on_error = partial(self._show_error, **error_follow_up)
         if app is not None:
             act(self._context, lambda _progress: work(app), on_done=on_done, on_refused=on_error, owner=self)
 
@@ -136,7 +139,8 @@ class EventCheckInController(QObject):
 
     def _on_checked_in(self, check_in: EventCheckInResult) -> None:
         self._last_checked_in_id = check_in.registration_id
-        message, follow_up = checkin_messages.build_arrival_message(check_in), dict[str, Any]()
+        message = checkin_messages.build_arrival_message(check_in)
+        follow_up = dict[str, Any]()
         if check_in.left and self.detail is not None:
             message = checkin_messages.add_amount_due(message, check_in, self.detail.currency)
             follow_up = {"next_text": _("Paid…"), "on_next": partial(self._open_payment_form, check_in.registration_id)}
@@ -168,6 +172,7 @@ class EventCheckInController(QObject):
     @needs(Permission.SECRETARIAT)
     def _undo_last(self) -> None:
         if self._last_checked_in_id is not None:
-            last, self._last_checked_in_id = self._last_checked_in_id, None
+            last = self._last_checked_in_id
+            self._last_checked_in_id = None
             self.withdraw_check_in(last)
             self.done.emit()

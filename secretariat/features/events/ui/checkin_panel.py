@@ -155,7 +155,8 @@ class EventCheckInPanel(QWidget):
         self.status_label.setVisible(bool(self.status_label.text()))
         for tool in self.tools:
             tool.set_event(detail.row)
-        directions, is_alone = QBoxLayout.Direction, all(tool.isHidden() for tool in self.tools)
+        directions = QBoxLayout.Direction
+        is_alone = all(tool.isHidden() for tool in self.tools)
         self._heading.setDirection(directions.LeftToRight if is_alone else directions.TopToBottom)
         self._rank_people()
         self._show_people()
@@ -215,7 +216,8 @@ class EventCheckInPanel(QWidget):
         )
 
     def _today(self) -> date:
-        app, detail = self._context.app, self._detail
+        app = self._context.app
+        detail = self._detail
         return date.max if app is None or detail is None else app.clock.today(detail.time_zone)
 
     def _is_over(self) -> bool:

@@ -172,7 +172,8 @@ class CheckInSuggestions(QObject):
 
     def __init__(self, panel: QWidget, field: QLineEdit) -> None:
         super().__init__(panel)
-        self._panel, self._field = panel, field
+        self._panel = panel
+        self._field = field
 
     def choose_among(self, matches: Sequence[RegistrationRow]) -> None:
         """Let the user pick the registration to check in, preferring people not yet present.

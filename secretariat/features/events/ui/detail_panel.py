@@ -173,7 +173,8 @@ class EventPanel(SidePanel):
         self._figures: dict[str, tuple[QLabel, QLabel]] = {}
         tones = {"registered": "", "present": "ok", "expected": "", "excused": "", "waiting": "warn"}
         for name, tone in tones.items():
-            figure, caption = label("0", "fig", tone=tone), label("", "small")
+            figure = label("0", "fig", tone=tone)
+            caption = label("", "small")
             self._figures[name] = (figure, caption)
             figures.addLayout(column(figure, caption, spacing=0), 1)
         self._bar = StackBar(thickness=8)
@@ -279,7 +280,8 @@ class EventPanel(SidePanel):
 
     def _show_counts(self, event: EventRow) -> None:
         """Show the counts; the bar shows places taken until people arrive, then attendance."""
-        counts, is_over = event.counts, event.status is EventStatus.HELD
+        counts = event.counts
+        is_over = event.status is EventStatus.HELD
         missing = counts.expected + (counts.absent if is_over else 0)
         figures = (
             ("registered", counts.registered, ngettext("registered", "registered", counts.registered)),
@@ -309,15 +311,14 @@ class EventPanel(SidePanel):
             " · ".join(f"{count} {caption}" for _name, count, caption in figures if count) or descriptions[0]
         )
         if counts.present or is_over or event.status is EventStatus.RUNNING:
-            total, parts = (
-                counts.registered,
-                [
-                    BarPart(value=counts.present, token="ok_fill", text=figures[1][2]),
-                    BarPart(value=counts.excused, token="neutral_fill", text=figures[3][2]),
-                ],
-            )
+            total = counts.registered
+            parts = [
+                BarPart(value=counts.present, token="ok_fill", text=figures[1][2]),
+                BarPart(value=counts.excused, token="neutral_fill", text=figures[3][2]),
+            ]
         else:
-            total, parts = event.capacity or 0, [BarPart(value=counts.taken, token="accent", text=figures[2][2])]
+            total = event.capacity or 0
+            parts = [BarPart(value=counts.taken, token="accent", text=figures[2][2])]
         self._bar.set_parts(parts, total=max(total, counts.taken, 1), sentence=", ".join(descriptions))
         self._bar.setVisible(bool(total) and not (self._is_club and total == counts.present))
 

@@ -97,7 +97,8 @@ def _get_field_values(venue: VenueRow | None) -> dict[str, str]:
 
 
 WIDTH = 640
-_DEFAULT_START, _DEFAULT_DURATION = time(9), timedelta(minutes=90)
+_DEFAULT_START = time(9)
+_DEFAULT_DURATION = timedelta(minutes=90)
 
 
 class DatesSummary(QWidget):
@@ -105,7 +106,8 @@ class DatesSummary(QWidget):
 
     def __init__(self) -> None:
         super().__init__()
-        self.count, self.holidays = label("", wrap=True), label("", tone="warn", wrap=True)
+        self.count = label("", wrap=True)
+        self.holidays = label("", tone="warn", wrap=True)
         self.setLayout(column(self.count, self.holidays, spacing=4))
 
     def show_dates(self, days: Sequence[date], defaults: EventDefaults, existing_count: int = 0) -> None:
@@ -132,7 +134,8 @@ class EventForm(FormWidget):
         self.is_draft = QCheckBox(_("Draft (not announced, left out of statistics)"))
         self.add_text("title", _("Title"), required=True)
         required_message = _("This field is required: fill it in.")
-        self.kind, self.group = ComboField(), ComboField(parent=self)
+        self.kind = ComboField()
+        self.group = ComboField(parent=self)
         self.group.setVisible(has_groups)
         self.add("kind", pgettext("event", "Kind"), self.kind, 4 if has_groups else 6, missing=required_message)
         if has_groups:
@@ -145,7 +148,8 @@ class EventForm(FormWidget):
         self.add_time("starts", _("Start time"), span=2, missing=required_message)
         self.add("ends_on", _("End"), last, 4, required=True, check=self._check_last_day)
         self.add_time("ends", _("End time"), span=2, check=self._check_end, missing=required_message)
-        self.frequency, self.series = ComboField(), DatesSummary()
+        self.frequency = ComboField()
+        self.series = DatesSummary()
         self.add("frequency", _("Repeat"), self.frequency, 6)
         self.add(
             "repeat_until",
@@ -176,7 +180,8 @@ class EventForm(FormWidget):
 
     def show_series(self) -> None:
         """Name the frequencies after the start date, and show the end and size of the series if there is one."""
-        first, dates = self.value("starts_on"), []
+        first = self.value("starts_on")
+        dates = []
         names = [(frequency, repetition.format_frequency(frequency, first or self._today())) for frequency in Frequency]
         # A saved event may belong to a series already, so "never" would be untrue.
         no_repetition = pgettext("repeat", "Never") if self.saved_start_date is None else _("Add no dates")
@@ -200,7 +205,8 @@ class EventForm(FormWidget):
         return starts is not None and EventSlot(title, place, datetime.combine(day, starts)) in self._other_slots
 
     def _check_series(self, until: date) -> tuple[str, str] | None:
-        first, frequency = self.value("starts_on"), self.frequency.value()
+        first = self.value("starts_on")
+        frequency = self.frequency.value()
         try:
             if first and frequency:
                 repetition.list_series_dates(first, frequency, until)
@@ -247,7 +253,9 @@ class EventForm(FormWidget):
         return super().eventFilter(watched, event)
 
     def _move_end(self) -> None:
-        start, end, before = self._get_datetime("starts"), self._get_datetime("ends"), self._start
+        start = self._get_datetime("starts")
+        end = self._get_datetime("ends")
+        before = self._start
         if start is not None and end is not None and before is not None and start != before:
             moved = end + (start - before)
             self._set_field_value("ends_on", moved.date())
@@ -262,7 +270,8 @@ class EventForm(FormWidget):
         control.set_value(value)
 
     def _get_datetime(self, name: str) -> datetime | None:
-        on, local_time = self.value(f"{name}_on"), self.value(name)
+        on = self.value(f"{name}_on")
+        local_time = self.value(name)
         return None if on is None or local_time is None else datetime.combine(on, local_time)
 
     def _today(self) -> date:
@@ -276,7 +285,8 @@ class EventForm(FormWidget):
         )
 
     def _check_venue_conflict(self, place: str) -> tuple[str, str] | None:
-        start, end = self._get_datetime("starts"), self._get_datetime("ends")
+        start = self._get_datetime("starts")
+        end = self._get_datetime("ends")
         if start is None or end is None:
             return None
         for other in self._others:
@@ -289,11 +299,13 @@ class EventForm(FormWidget):
         return None
 
     def _check_last_day(self, _value: object) -> tuple[str, str] | None:
-        first, last = self.value("starts_on"), self.value("ends_on")
+        first = self.value("starts_on")
+        last = self.value("ends_on")
         return _build_end_before_start_error() if first is not None and last is not None and last < first else None
 
     def _check_end(self, _value: object) -> tuple[str, str] | None:
-        start, end = self._get_datetime("starts"), self._get_datetime("ends")
+        start = self._get_datetime("starts")
+        end = self._get_datetime("ends")
         is_wrong = start is not None and end is not None and start.date() == end.date() and end <= start
         return _build_end_before_start_error() if is_wrong else None
 
@@ -410,8 +422,11 @@ def open_duplicate_dialog(
     page: Page, entries: Sequence[EventCalendarEntry], agenda: YearCalendar, on_created: Callable[[int], None]
 ) -> FormDialog:
     """Ask when to copy events, given in time order; ``on_created`` receives the id of the first copy."""
-    form, summary, events = FormWidget(), DatesSummary(), page.context.opened.events
-    days, is_single = [entry.starts_at.date() for entry in entries], len(entries) == 1
+    form = FormWidget()
+    summary = DatesSummary()
+    events = page.context.opened.events
+    days = [entry.starts_at.date() for entry in entries]
+    is_single = len(entries) == 1
     created_ids: list[int] = []
     defaults = agenda.defaults
     taken_slots = set(agenda.slots.values())

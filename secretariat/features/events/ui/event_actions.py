@@ -125,7 +125,8 @@ class EventActions(QObject):
         self, menu: PlainMenu, entries: Sequence[EventCalendarEntry], groups: Sequence[EventOrganiser]
     ) -> None:
         """Add the actions for several selected entries to a menu, ignoring meetings."""
-        events, ids = self._app.events, [entry.record_id for entry in entries if entry.is_event]
+        events = self._app.events
+        ids = [entry.record_id for entry in entries if entry.is_event]
 
         def add_action(target_menu: PlainMenu, text: str, call: Callable[[], None]) -> None:
             target_menu.addAction(
@@ -153,7 +154,8 @@ class EventActions(QObject):
     @needs(Permission.SECRETARIAT)
     def cancel(self, event_ids: Sequence[int]) -> None:
         """Cancel events; they keep their registrations."""
-        events, (first, *others) = self._app.events, event_ids
+        events = self._app.events
+        first, *others = event_ids
         act(self._context, lambda _progress: events.cancel_events(event_ids) if others else events.cancel_event(first))
 
     @needs(Permission.SECRETARIAT)
@@ -184,7 +186,8 @@ class EventActions(QObject):
     def print_attendance(self, detail: EventDetail) -> None:
         """Open the print preview of an event's attendance sheet."""
         name = _("Attendance sheet {title} {date}", title=detail.row.title, date=detail.row.starts_on.isoformat())
-        app, event_id = self._app, detail.row.id
+        app = self._app
+        event_id = detail.row.id
         preview_print(
             self._context,
             self,

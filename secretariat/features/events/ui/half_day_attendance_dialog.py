@@ -39,9 +39,13 @@ from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 Index = QModelIndex | QPersistentModelIndex
-_ROLE, _ELIDE = Qt.ItemDataRole, Qt.TextElideMode.ElideRight
+_ROLE = Qt.ItemDataRole
+_ELIDE = Qt.TextElideMode.ElideRight
 _MIN_ORGANISATION_WIDTH = 60  # pixels that an organisation needs beside a name
-_NAME_WIDTH, _TOTAL_WIDTH, _HALF_DAY_WIDTH, _ROW_HEIGHT = 190, 72, 112, 34
+_NAME_WIDTH = 190
+_TOTAL_WIDTH = 72
+_HALF_DAY_WIDTH = 112
+_ROW_HEIGHT = 34
 
 
 class PresenceModel(QAbstractTableModel):
@@ -59,7 +63,8 @@ class PresenceModel(QAbstractTableModel):
     def set_detail(self, detail: HalfDaysDetail) -> None:
         """Reset the model with new attendance data."""
         self.beginResetModel()
-        self.detail, self.people = detail, sorted(detail.people, key=last_name_sort_key)
+        self.detail = detail
+        self.people = sorted(detail.people, key=last_name_sort_key)
         self.endResetModel()
 
     def get_person(self, index: Index) -> RegistrationRow | None:
@@ -73,7 +78,8 @@ class PresenceModel(QAbstractTableModel):
     def get_cell_scope(self, index: Index) -> tuple[list[int], tuple[HalfDayHours, ...]]:
         """Return the registration ids and the half-days that a cell represents."""
         assert self.detail is not None
-        person, hours = self.get_person(index), self.get_half_day(index)
+        person = self.get_person(index)
+        hours = self.get_half_day(index)
         people = (
             [person]
             if person
@@ -84,7 +90,8 @@ class PresenceModel(QAbstractTableModel):
     def is_ticked(self, index: Index) -> bool:
         """Return whether all the people of a cell attended all its half-days."""
         assert self.detail is not None
-        (people, half_days), attended = self.get_cell_scope(index), self.detail.attended
+        people, half_days = self.get_cell_scope(index)
+        attended = self.detail.attended
         return bool(people and half_days) and all(
             hours in attended[registration_id] for registration_id in people for hours in half_days
         )
@@ -140,8 +147,11 @@ class _PresenceDelegate(QStyledItemDelegate):
         self._grid = grid
 
     def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: Index) -> None:
-        grid, look, cell = self._grid, theme.current(), QRect(option.rect)
-        model, current = grid.presences, grid.currentIndex()
+        grid = self._grid
+        look = theme.current()
+        cell = QRect(option.rect)
+        model = grid.presences
+        current = grid.currentIndex()
         painter.save()
         background = "selected" if index.row() == current.row() else "surface" if index.row() else "window"
         painter.fillRect(cell, look.color(background))
@@ -203,7 +213,8 @@ class PresenceGrid(QTableView):
 
     def show_detail(self, detail: HalfDaysDetail) -> None:
         """Show new attendance data, keeping the current cell and the scroll position."""
-        model, current = self.presences, self.currentIndex()
+        model = self.presences
+        current = self.currentIndex()
         row, column = (current.row(), current.column()) if current.isValid() else (0, 2)
         scrolled = [(bar, bar.value()) for bar in (self.verticalScrollBar(), self.horizontalScrollBar())]
         model.set_detail(detail)
@@ -214,7 +225,8 @@ class PresenceGrid(QTableView):
 
     def updateGeometries(self) -> None:
         """Give the name column the width that the other columns leave."""
-        px, count = theme.current().px, self.horizontalHeader().count()
+        px = theme.current().px
+        count = self.horizontalHeader().count()
         others = [px(_TOTAL_WIDTH), *[px(_HALF_DAY_WIDTH)] * (count - 2)]
         for section, width in enumerate((max(px(_NAME_WIDTH), self.viewport().width() - sum(others)), *others)[:count]):
             self.setColumnWidth(section, width)
@@ -249,9 +261,12 @@ class HalfDaysDialog(ModalDialog):
 
     def __init__(self, page: Page, event_id: int) -> None:
         super().__init__(page, _("Half-days and attendance"), size=QSize(940, 620))
-        self._page, self.context, self._event_id = page, page.context, event_id
+        self._page = page
+        self.context = page.context
+        self._event_id = event_id
         self._service = self.context.opened.attendance
-        self.grid, self.problems = PresenceGrid(), FormErrorSummary()
+        self.grid = PresenceGrid()
+        self.problems = FormErrorSummary()
         self.add = button(
             _("Add a half-day…"), icon="plus", on=lambda: self._edit(None), compact=True, needs=Permission.SECRETARIAT
         )
@@ -304,7 +319,8 @@ class HalfDaysDialog(ModalDialog):
 
     def _toggle(self, index: QModelIndex) -> None:
         model = self.grid.presences
-        (people, half_days), is_present = model.get_cell_scope(index), not model.is_ticked(index)
+        people, half_days = model.get_cell_scope(index)
+        is_present = not model.is_ticked(index)
         if not people:
             self.problems.show_message(_("Nobody has registered yet."))
         elif self.context.check_permission(Permission.SECRETARIAT):
@@ -328,7 +344,8 @@ class HalfDaysDialog(ModalDialog):
 
     def _choose_certificates(self) -> None:
         """Offer all certificates, or only the selected person's, which is sent to one firm."""
-        detail, person = self.grid.presences.detail, self.grid.presences.get_person(self.grid.currentIndex())
+        detail = self.grid.presences.detail
+        person = self.grid.presences.get_person(self.grid.currentIndex())
         count = sum(map(bool, detail.attended.values())) if detail else 0
         if detail is None or person is None or not detail.attended[person.id] or count < 2:
             self.print_certificates(None)
@@ -342,7 +359,8 @@ class HalfDaysDialog(ModalDialog):
 
     def print_certificates(self, person: RegistrationRow | None) -> None:
         """Open the print preview of one person's certificate, or of all if ``person`` is None."""
-        detail, only = self.grid.presences.detail, person.id if person else None
+        detail = self.grid.presences.detail
+        only = person.id if person else None
         if detail is None:
             return
         title = _("Certificate of completion")

@@ -40,7 +40,9 @@ from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_cen
 from secretariat.ui.widgets.table_model import GroupFunction, RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
-_ENTRIES_TOP, _ENTRY_HEIGHT, _GAP = 27, 19, 3
+_ENTRIES_TOP = 27
+_ENTRY_HEIGHT = 19
+_GAP = 3
 
 
 class MonthView(QWidget):
@@ -148,9 +150,12 @@ class MonthView(QWidget):
     def _get_cell_rect(self, day: date) -> QRect:
         weeks = self.weeks
         index = (day - weeks[0]).days
-        column, line = index % 7, index // 7
-        width, height = self.width() - 2, self.height() - 2 - self._get_header_height()
-        left, right = 1 + width * column // 7, 1 + width * (column + 1) // 7
+        column = index % 7
+        line = index // 7
+        width = self.width() - 2
+        height = self.height() - 2 - self._get_header_height()
+        left = 1 + width * column // 7
+        right = 1 + width * (column + 1) // 7
         top = 1 + self._get_header_height() + height * line // len(weeks)
         bottom = 1 + self._get_header_height() + height * (line + 1) // len(weeks)
         return QRect(left, top, right - left, bottom - top)
@@ -182,7 +187,8 @@ class MonthView(QWidget):
         outline.addRoundedRect(QRectF(0.5, 0.5, self.width() - 1, self.height() - 1), 8, 8)
         painter.setClipPath(outline)
         painter.fillRect(self.rect(), look.color("surface"))
-        self._entry_rects, self._overflow_rects = [], []
+        self._entry_rects = []
+        self._overflow_rects = []
         first, last = self.span
         for index in range((last - first).days + 1):
             self._paint_day(painter, first + timedelta(days=index))
@@ -231,7 +237,9 @@ class MonthView(QWidget):
 
     def _paint_entries(self, painter: QPainter, day: date, cell: QRect) -> None:
         look = theme.current()
-        entry_height, gap, first = look.px(_ENTRY_HEIGHT), _GAP, look.px(_ENTRIES_TOP)
+        entry_height = look.px(_ENTRY_HEIGHT)
+        gap = _GAP
+        first = look.px(_ENTRIES_TOP)
         entries = self.entries_on(day)
         slot_count = max(0, (cell.height() - first - 2) // (entry_height + gap))
         visible = entries if len(entries) <= slot_count else entries[: max(0, slot_count - 1)]
@@ -265,13 +273,15 @@ class MonthView(QWidget):
         self, painter: QPainter, entry: EventCalendarEntry, day: date, space: int, *, may_have_two: bool
     ) -> tuple[str, ...]:
         """Return the title on one line, or two if allowed, or else its shortened form."""
-        title, rank = entry.title, (day - entry.starts_at.date()).days + 1
+        title = entry.title
+        rank = (day - entry.starts_at.date()).days + 1
         days = (entry.last_on - entry.starts_at.date()).days + 1
         if days > 1:
             title = f"{title} {rank}/{days}"
         painter.setFont(theme.current().font("caption", 600))
         metrics = painter.fontMetrics()
-        full_width, space = space, space - self._compute_hour_width(entry, day, space)
+        full_width = space
+        space = space - self._compute_hour_width(entry, day, space)
         if metrics.horizontalAdvance(title) < space:
             return (title,)
         short_title = self._short_titles.get(entry.title, entry.title)
@@ -378,7 +388,8 @@ class MonthView(QWidget):
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
         """Open the entry under the mouse, or else request a new event on that day."""
         position = event.position().toPoint()
-        entry, day = self.entry_at(position), self.day_at(position)
+        entry = self.entry_at(position)
+        day = self.day_at(position)
         if entry is not None:
             self.entry_opened.emit(entry.id)
         elif day is not None:

@@ -47,7 +47,9 @@ from secretariat.ui.widgets.basic_controls import column, make_stack
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
 
-_CALENDAR, _LIST = "events", "event_list"  # the keys of the sub-tabs
+# the keys of the sub-tabs
+_CALENDAR = "events"
+_LIST = "event_list"
 
 
 class EventsPage(Page, ScanHandler):
@@ -74,7 +76,8 @@ class EventsPage(Page, ScanHandler):
         self._split = ListPanelSplitter(self.views, self._right)
         self.subtab = _CALENDAR
         self.bar = EventsBar(self.export_rows, has_families=has_families)
-        self.list, self.model = self.views.list, self.views.model
+        self.list = self.views.list
+        self.model = self.views.model
         self.record_actions = EventActions(context, self)
         self.live = LiveQuery(self, context)
         self.setLayout(column(self.bar, (self._split, 1), spacing=0))

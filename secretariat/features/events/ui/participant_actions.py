@@ -126,7 +126,8 @@ def add_menu_entries(menu: PlainMenu, entries: Iterable[ParticipantMenuEntry], t
 def open_event_transactions(context: UiContext, detail: EventDetail | None, new: CategoryKind | None = None) -> None:
     """Open the book at an event's transactions, with the form of a ``new`` income or expense if given."""
     if detail is not None:
-        chosen, title = TransactionFilter(event_id=detail.row.id), detail.row.title
+        chosen = TransactionFilter(event_id=detail.row.id)
+        title = detail.row.title
         context.go_to(NewTransactionRoute(chosen, title, new) if new else TransactionsRoute(chosen, title))
 
 
@@ -135,7 +136,8 @@ class ParticipantActions(QObject):
 
     def __init__(self, context: UiContext, owner: QWidget) -> None:
         super().__init__(owner)
-        self._context, self._owner = context, owner
+        self._context = context
+        self._owner = owner
 
     @property
     def _page(self) -> Page:
@@ -183,7 +185,8 @@ class ParticipantActions(QObject):
         self, detail: EventDetail, rows: Sequence[RegistrationRow]
     ) -> Iterator[ParticipantMenuEntry]:
         """Yield the entries for the invoices, receipts and reminders of some registrations."""
-        go_to, booked = self._context.go_to, {row.receivable_id: row for row in rows if row.receivable_id}
+        go_to = self._context.go_to
+        booked = {row.receivable_id: row for row in rows if row.receivable_id}
         charged = tuple(id_ for id_, row in booked.items() if row.price and row.state in CHARGED_STATES)
         if charged and "invoices" in self._context.features and detail.row.state is not EventState.CANCELLED:
             text = ngettext("Invoice the place…", "Invoice the places…", len(charged))
@@ -252,7 +255,8 @@ class ParticipantActions(QObject):
         """Open the form of an event's tariffs and options."""
         from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_types_form
 
-        tickets, show = self._context.opened.tickets, partial(open_ticket_types_form, self._page, detail)
+        tickets = self._context.opened.tickets
+        show = partial(open_ticket_types_form, self._page, detail)
         act(self._context, lambda _progress: tickets.late_pay_as_guests(), on_done=show, owner=self)
 
     @needs(Permission.MONEY)

@@ -42,14 +42,17 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_v
 _PAYMENT_METHODS = (PaymentMethod.CASH, PaymentMethod.CHEQUE, PaymentMethod.CARD, PaymentMethod.TRANSFER)
 _EMPTY_LINES = 3
 _LONGEST_LABEL = 40
-_FRAME_HEIGHT, _LINE_HEIGHT = 190, 66
+_FRAME_HEIGHT = 190
+_LINE_HEIGHT = 66
 
 
 class _RegistrationForm:
     """Edit a registration; the price follows the tariff and options until the user types one."""
 
     def __init__(self, detail: EventDetail, row: RegistrationRow, *, has_organisations: bool) -> None:
-        self._row, self._prices, self._answers = row, detail.prices, dict(row.options)
+        self._row = row
+        self._prices = detail.prices
+        self._answers = dict(row.options)
         self._is_price_typed = False
         self._questions = list_form_questions(
             detail.ticket_types, (dict(registration.options) for registration in detail.registrations)
@@ -83,7 +86,8 @@ class _RegistrationForm:
     def _add_options(self, detail: EventDetail) -> None:
         priced = {option.name: option for option in self._prices.options if option.price}
         for index, question in enumerate(self._questions):
-            answer, key = find_form_answer(question, self._answers), f"option_{index}"
+            answer = find_form_answer(question, self._answers)
+            key = f"option_{index}"
             if question in priced:
                 text = _format_with_price(priced[question], detail).replace("&", "&&")
                 self.form.add(key, _("Option"), QCheckBox(text), 6).control.setAccessibleName(question)
@@ -95,7 +99,8 @@ class _RegistrationForm:
     def _collect_answers(self, values: Mapping[str, Any]) -> dict[str, str]:
         answers = {}
         for index, question in enumerate(self._questions):
-            typed, before = values[f"option_{index}"], find_form_answer(question, self._answers)
+            typed = values[f"option_{index}"]
+            before = find_form_answer(question, self._answers)
             if isinstance(typed, bool):
                 typed = before if typed == is_affirmative_answer(before) else _(YES) if typed else ""
             answers[
@@ -111,7 +116,9 @@ class _RegistrationForm:
         return answers
 
     def _on_field_changed(self, key: str) -> None:
-        values, row, prices = self.form.values(), self._row, self._prices
+        values = self.form.values()
+        row = self._row
+        prices = self._prices
         if "renaming" in values:
             self.form.fields["renaming"].setVisible(values["name"] != row.name)
         self._is_price_typed |= key == "price"
@@ -173,7 +180,8 @@ def open_registration_form(page: Page, detail: EventDetail, row: RegistrationRow
 
 def open_ticket_refund_form(page: Page, detail: EventDetail, row: RegistrationRow) -> None:
     """Open the form that records the refund of a place, prefilled with what was overpaid."""
-    context, form = page.context, FormWidget()
+    context = page.context
+    form = FormWidget()
     form.add(
         "amount",
         _("Amount"),
@@ -205,7 +213,8 @@ def open_ticket_refund_form(page: Page, detail: EventDetail, row: RegistrationRo
 
 def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: bool) -> None:
     """Open the form of an event's tariffs and options, with empty lines for new ones."""
-    form, values = FormWidget(), dict[str, Any](late=late_pay_as_guests)
+    form = FormWidget()
+    values = dict[str, Any](late=late_pay_as_guests)
     # Keyed by name, so that a draft still finds its line after a colleague adds or removes another.
     lines = {f"of_{name_key(existing.name)}": existing for existing in detail.ticket_types}
     lines |= {str(index): TicketType("") for index in range(_EMPTY_LINES)}

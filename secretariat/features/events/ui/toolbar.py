@@ -164,7 +164,8 @@ class EventsBar(PageHeader):
             - sum(max(control.sizeHint().width(), control.minimumWidth()) + 8 for control in essential)
             - 40
         )
-        chips, year = self.chips.sizeHint().width() + 8, self.year.sizeHint().width() + 8
+        chips = self.chips.sizeHint().width() + 8
+        year = self.year.sizeHint().width() + 8
         has_chips = space >= chips
         spare = space - (chips if has_chips else self.family.sizeHint().width() + 8)
         if not self._has_families:

@@ -77,7 +77,8 @@ class BallotLine:
 
     def exclude(self, reason: str, status: BallotStatus = BallotStatus.ASIDE) -> None:
         """Exclude the line from the count, with an untranslated reason."""
-        self.status, self.reasons = status, ((reason, {}),)
+        self.status = status
+        self.reasons = ((reason, {}),)
 
 
 class PollTitleResolver:
@@ -87,7 +88,8 @@ class PollTitleResolver:
     """
 
     def __init__(self, context: VoteImportContext, meanings: Mapping[str, str]) -> None:
-        self._context, self._meanings = context, dict(meanings)
+        self._context = context
+        self._meanings = dict(meanings)
         self._options = dict(list_poll_targets(context.polls)) | {
             VoteColumnRole.UNREAD.value: _(VoteColumnRole.UNREAD.label)
         }
@@ -108,7 +110,8 @@ class PollTitleResolver:
     def resolve_title(self, text: str) -> str | None:
         """Return the key of the poll that a title refers to; empty if it is ignored, None if unknown."""
         if text not in self._cache:
-            key, match = f"topic|{text}", match_poll_title(text, self._context.polls)
+            key = f"topic|{text}"
+            match = match_poll_title(text, self._context.polls)
             meaning = self._meanings.get(key)
             if meaning is not None and meaning in self._options:
                 self.used[text] = self._options[meaning]
@@ -149,7 +152,8 @@ def parse_ballot_lines(
     used = [
         (role, indexes) for role, indexes in indexes_by_role.items() if indexes and role is not VoteColumnRole.UNREAD
     ]
-    votes, has_choices = columns.vote_columns, columns.has_choices
+    votes = columns.vote_columns
+    has_choices = columns.has_choices
     lines = []
     for row, at in zip(file.rows, timestamps, strict=True):
         line = BallotLine(id=row.line, cells=row.cells, at=at)
@@ -192,7 +196,8 @@ def _parse_answers(
             line.ticks[index] = None if target is None else ()
             continue
         key, _colon, subject = target.partition(":")
-        poll, line.poll_keys[index] = context.polls_by_key[key], key
+        poll = context.polls_by_key[key]
+        line.poll_keys[index] = key
         line.ticks[index] = ticks = parser.parse_cell(poll, subject, line.cells[index])
         is_unticked_candidate = poll.seats is not None and bool(subject) and ticks == () and bool(line.cells[index])
         line.ballots.setdefault(key, []).extend((BLANK,) if is_unticked_candidate else ticks or ())
@@ -244,10 +249,12 @@ def _identify_voter(
     )
     if line.party_id is None:
         similar_ids = context.people.find_similar(texts)
-        line.status, line.likely_party_id = BallotStatus.UNKNOWN, similar_ids[0] if len(similar_ids) == 1 else None
+        line.status = BallotStatus.UNKNOWN
+        line.likely_party_id = similar_ids[0] if len(similar_ids) == 1 else None
     elif giver := next(filter(None, cells_by_role[VoteColumnRole.GIVER]), ""):
         if context.holders.get(find(giver) or 0) == line.party_id:
-            line.party_id, line.is_by_proxy = find(giver), True
+            line.party_id = find(giver)
+            line.is_by_proxy = True
         else:
             line.exclude(N_("no such proxy is recorded"))
 
@@ -270,7 +277,8 @@ def assign_line_statuses(
             continue
         elector = context.electors[line.party_id]
         if not elector.may_vote:
-            line.status, line.reasons = BallotStatus.NO_RIGHT, elector.reasons
+            line.status = BallotStatus.NO_RIGHT
+            line.reasons = elector.reasons
         elif line.party_id in context.holders and not (
             line.is_by_proxy or context.live_meeting.statutes.advance_vote_prevails
         ):
@@ -281,10 +289,8 @@ def assign_line_statuses(
                 is_older = bool(line.at and before.at and line.at < before.at)
                 (line if is_older else before).status = BallotStatus.REPLACED
                 latest[line.party_id, line.topic] = before if is_older else line
-    givers_by_holder, confirmed = (
-        group_givers_by_holder(context, {party_id for party_id, _topic in latest}),
-        set(confirmed_line_ids),
-    )
+    givers_by_holder = group_givers_by_holder(context, {party_id for party_id, _topic in latest})
+    confirmed = set(confirmed_line_ids)
     voted = {key: set(parties) for key, parties in cast.items()}
     for (party_id, _topic), line in latest.items():
         own_votes = context.electors[party_id].votes

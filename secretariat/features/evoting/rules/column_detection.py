@@ -186,7 +186,8 @@ def detect_vote_columns(
             # « Votant » or « Présent » may say who can vote or who came, not who voted.
             is_attendance = column.words & {"votant", "present", "presence"} and not column.words & {"vote", "voted"}
             if column.meaning == VoteColumnRole.VOTED and is_attendance:
-                column.meaning, column.may_be_participation = VoteColumnRole.UNREAD.value, True
+                column.meaning = VoteColumnRole.UNREAD.value
+                column.may_be_participation = True
         columns.append(column)
     _detect_votes(columns, context, is_shifted=file.is_shifted)
     _detect_topic_column(columns, context, file.tool)
@@ -220,7 +221,8 @@ def _list_columns(columns: Sequence[_Column], *roles: VoteColumnRole) -> list[_C
 
 def _detect_role(column: _Column, context: VoteImportContext) -> VoteColumnRole | None:
     """Return the role of a non-vote column if it is certain, else None."""
-    words, cells = column.words, column.cells
+    words = column.words
+    cells = column.cells
     if normalize_phrase(column.header) == "au nom de":
         return VoteColumnRole.GIVER if cells else VoteColumnRole.UNREAD
     if _is_participation(column, context):
@@ -249,7 +251,8 @@ def _detect_role(column: _Column, context: VoteImportContext) -> VoteColumnRole 
 
 
 def _is_participation(column: _Column, context: VoteImportContext) -> bool:
-    header, words = column.header, column.words
+    header = column.header
+    words = column.words
     # The accent matters: « Voté » marks participation, « Vote » holds a choice.
     if "voté" in header.casefold() or "voted" in words or normalize_phrase(header).startswith("a vote"):
         return len(words) < 6 and not column.has_for_or_against
@@ -289,7 +292,8 @@ def _detect_votes(columns: Sequence[_Column], context: VoteImportContext, *, is_
 
 
 def _are_votes(column: _Column, target: str, context: VoteImportContext, *, has_people: bool) -> bool:
-    words, cells = column.words, column.cells
+    words = column.words
+    cells = column.cells
     key, _colon, subject = target.partition(":")
     if not cells:
         return bool(subject)
@@ -345,7 +349,8 @@ def _propose_polls(columns: Sequence[_Column], context: VoteImportContext, curre
     unclear = [column for column in columns if column.has_votes and column.meaning is None]
     unnamed = [column for column in unclear if column.proposal is None and not has_resolution_number(column.header)]
     if len(unnamed) == 1 and not used:
-        column, words = unnamed[0], unnamed[0].words
+        column = unnamed[0]
+        words = unnamed[0].words
         are_ticks = all(is_yes_no(normalize_phrase(cell)) for cell in column.cells)
         if are_ticks and len(words) < 3 and not words & (_CHOICE_KEYWORDS - {"vote"}):
             return  # it may be a sign-off sheet

@@ -185,7 +185,8 @@ class VoteImportPreview:
     def block_import(self, blocker: VoteImportBlocker, message: str, **values: object) -> None:
         """Record a problem that blocks the import, unless one is already recorded."""
         if self.blocker is None:
-            self.blocker, self.obstacle = blocker, (message, values)
+            self.blocker = blocker
+            self.obstacle = (message, values)
 
 
 def classify_vote_file(file: VoteFile, context: VoteImportContext) -> str:
@@ -217,7 +218,8 @@ def preview_vote_import(
         key: meaning for key, meaning in remembered.items() if not (is_unnamed and is_result_mapping_key(key))
     }
     preview.meanings = {**remembered, **answers.meanings}
-    parser, topics = VoteAnswerParser(preview.meanings), PollTitleResolver(context, preview.meanings)
+    parser = VoteAnswerParser(preview.meanings)
+    topics = PollTitleResolver(context, preview.meanings)
     if answers.counted_as not in get_allowed_advance_channels(context.live_meeting.statutes):
         preview.block_import(VoteImportBlocker.STATUTES, CHANNEL_NOT_ALLOWED_MESSAGES[answers.counted_as])
     if not context.open_polls:
@@ -286,7 +288,8 @@ def build_tie_key(poll: Poll | None) -> str:
 def _add_tie_prompts(preview: VoteImportPreview, context: VoteImportContext) -> None:
     """Ask how to break each tie, since a closed meeting offers no other way to do so."""
     for box in preview.boxes_to_record:
-        outcome, poll = box.compute_outcome(), box.poll
+        outcome = box.compute_outcome()
+        poll = box.poll
         if isinstance(outcome, RoundOutcome):
             options = {"lot": _("Draw lots")} if outcome.tie else {}
         elif outcome is None or not outcome.awaits_casting:

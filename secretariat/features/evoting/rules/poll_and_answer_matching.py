@@ -57,7 +57,9 @@ def _parse_timestamp(cell: str, is_american: bool, zone: tzinfo) -> datetime | N
         return None
     with suppress(ValueError, OverflowError):
         if match[4]:
-            year, month, day = int(match[6]), _MONTHS.index(match[4].lower()) + 1, int(match[5])
+            year = int(match[6])
+            month = _MONTHS.index(match[4].lower()) + 1
+            day = int(match[5])
         elif len(match[1]) == 4:
             year, month, day = map(int, match.groups()[:3])
         else:
@@ -312,7 +314,8 @@ class VoteAnswerParser:
     def _look_up_or_prompt(
         self, scope: str, word: str, label: str, options: Mapping[str, str], about: str = ""
     ) -> str | None:
-        key, options = f"word|{scope}|{word}", {**options, NO_ANSWER_KEY: _("No answer")}
+        key = f"word|{scope}|{word}"
+        options = {**options, NO_ANSWER_KEY: _("No answer")}
         meaning = self._meanings.get(key)
         if meaning in options:
             self.used[label] = options[meaning or ""]

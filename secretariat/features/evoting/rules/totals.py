@@ -138,7 +138,8 @@ def add_voter_to_box(
     box: BallotBox, party_id: int, cast_by: int, context: VoteImportContext, ballot: Sequence[str] = ()
 ) -> None:
     """Add one voter's votes to a ballot box; without a ``ballot``, record only the participation."""
-    poll, elector = box.poll, context.electors[party_id]
+    poll = box.poll
+    elector = context.electors[party_id]
     college = "" if poll.colleges == ("",) else elector.college
     box.voters[party_id] = cast_by
     box.votes[college] += elector.votes

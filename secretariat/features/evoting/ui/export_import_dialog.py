@@ -62,7 +62,8 @@ from secretariat.ui.widgets.job_progress_bar import JobProgressBar
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
-PREPARE_TAB, IMPORT_TAB = "prepare", "take"
+PREPARE_TAB = "prepare"
+IMPORT_TAB = "take"
 _NARROW_WIDTH = 1060
 
 
@@ -78,7 +79,9 @@ class EvotingDialog(ModalDialog):
         self, parent: QWidget, context: UiContext, meeting_id: int, *, current_poll_key: str, prepares: bool
     ) -> None:
         super().__init__(parent, _("Online vote"), size=QSize(1224, 720))
-        self._context, self._app, self._meeting_id = context, context.opened, meeting_id
+        self._context = context
+        self._app = context.opened
+        self._meeting_id = meeting_id
         self._import_context: VoteImportContext | None = None
         self._shows_cards = self._is_recording = False
         self.tabs = SegmentedControl(
@@ -87,11 +90,9 @@ class EvotingDialog(ModalDialog):
         )
         self.tabs.choose(PREPARE_TAB if prepares else IMPORT_TAB)
         self.head.insertWidget(1, self.tabs)
-        self.export_view, self.import_view, self._drop_page = (
-            VoterExportView(),
-            VoteImportView(current_poll_key),
-            self._build_drop_page(),
-        )
+        self.export_view = VoterExportView()
+        self.import_view = VoteImportView(current_poll_key)
+        self._drop_page = self._build_drop_page()
         self._pages = make_stack(self._drop_page, self.import_view, self.export_view)
         self._pages.setMinimumSize(1, 1)  # Hidden pages must not make the dialog larger than its window.
         self.progress = JobProgressBar()
@@ -128,7 +129,8 @@ class EvotingDialog(ModalDialog):
         self.choose = button(_("Choose a file"), icon="upload", on=self.choose_file)
         self.see = button(_("See the result"), icon="vote", on=self._see_result)
         self.empty = EmptyState("upload", "", actions=(self.choose, self.see), tone="info")
-        self.error_strip, self._imports_layout = ResultStrip(), column(spacing=6)
+        self.error_strip = ResultStrip()
+        self._imports_layout = column(spacing=6)
         zone = Panel("soft")
         zone.add(None, self.empty, None)
         page = Panel("surface", margins=(26, 14))
@@ -149,7 +151,8 @@ class EvotingDialog(ModalDialog):
     # Display
 
     def _show_import_context(self, import_context: VoteImportContext) -> None:
-        is_first, self._import_context = self._import_context is None, import_context
+        is_first = self._import_context is None
+        self._import_context = import_context
         self.set_subtitle(import_context.live_meeting.meeting.title)
         self.export_view.show_context(import_context)
         clear_layout(self._imports_layout)
@@ -172,7 +175,8 @@ class EvotingDialog(ModalDialog):
             self._take_focus()
 
     def _refresh(self) -> None:
-        import_context, preview = self._import_context, self.import_view.preview
+        import_context = self._import_context
+        preview = self.import_view.preview
         prepares = self.tabs.current() == PREPARE_TAB
         self._pages.setCurrentWidget(self.export_view if prepares else self.import_view if preview else self._drop_page)
         is_narrow = self.width() < theme.current().px(_NARROW_WIDTH)
@@ -210,7 +214,8 @@ class EvotingDialog(ModalDialog):
         self.footnote_label.setText(text)
 
     def _build_footnote(self, prepares: bool, *, is_narrow: bool) -> tuple[str, ...]:
-        import_context, preview = self._import_context, self.import_view.preview
+        import_context = self._import_context
+        preview = self.import_view.preview
         if (
             import_context is not None
             and (prepares or preview is None)
@@ -295,7 +300,8 @@ class EvotingDialog(ModalDialog):
         self._take_focus()
 
     def _save_voters(self) -> None:
-        tool, import_context = self.export_view.tool, self._import_context
+        tool = self.export_view.tool
+        import_context = self._import_context
         assert import_context is not None
         plain = (
             (_("Text file"), "*.txt") if tool in (VotingTool.BELENIOS, VotingTool.FORM) else (_("CSV file"), "*.csv")

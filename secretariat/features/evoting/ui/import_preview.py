@@ -112,7 +112,8 @@ def strip_common_prefix(headers: Sequence[str]) -> list[str]:
 
 def format_answer_cell(line: BallotLine, column_index: int, import_context: VoteImportContext) -> tuple[str, str, str]:
     """Return the (text, icon, tone) of a parsed answer; a secret answer is masked."""
-    ticks, poll = line.ticks.get(column_index), import_context.polls_by_key.get(line.poll_keys.get(column_index, ""))
+    ticks = line.ticks.get(column_index)
+    poll = import_context.polls_by_key.get(line.poll_keys.get(column_index, ""))
     if ticks is None:
         return line.cells[column_index], "alert", "warn"
     if poll is None or not line.cells[column_index]:
@@ -263,8 +264,10 @@ class ResultCard(CardPanel):
 
 
 def _build_poll_result(box: BallotBox, *, is_held_back: bool, is_quorate: bool) -> QWidget:
-    awaits_room, box = not box.is_final, replace(box, is_final=box.is_final and is_quorate)
-    pill, outcome = Pill(small=True), box.compute_outcome()
+    awaits_room = not box.is_final
+    box = replace(box, is_final=box.is_final and is_quorate)
+    pill = Pill(small=True)
+    outcome = box.compute_outcome()
     parts: list[LayoutItem] = []
     if is_held_back or outcome is None:
         parts.append(label(_("The result will appear once all lines are checked."), "small", tone="warn", wrap=True))
@@ -296,7 +299,8 @@ def _build_resolution_result(box: BallotBox, outcome: VoteDecision) -> list[Layo
 
 
 def _build_election_result(box: BallotBox, outcome: RoundOutcome) -> list[LayoutItem]:
-    counts, lines = box.total_counts, []
+    counts = box.total_counts
+    lines = []
     for key, name in sorted(box.poll.subjects.items(), key=lambda option: -counts[option[0]]):
         votes = format_vote_count(counts[key])
         if box.poll.is_by_approval:
@@ -312,9 +316,11 @@ class EvotingQuorumCard(CardPanel):
 
     def __init__(self) -> None:
         super().__init__(margins=(16, 12), spacing=6)
-        self.pill, self.article = Pill(small=True), label("", "small")
+        self.pill = Pill(small=True)
+        self.article = label("", "small")
         self.bar = StackBar(thickness=8)
-        self.text, self.cancelled_proxies_label = label("", "small", wrap=True), label("", "small", wrap=True)
+        self.text = label("", "small", wrap=True)
+        self.cancelled_proxies_label = label("", "small", wrap=True)
         self.add(
             row(label(_("Quorum"), "sub"), self.pill, None, self.article),
             self.bar,
@@ -324,7 +330,8 @@ class EvotingQuorumCard(CardPanel):
 
     def show_preview(self, preview: VoteImportPreview, import_context: VoteImportContext) -> None:
         """Show the quorum and the cancelled proxies that the import would result in."""
-        quorum, statutes = preview.quorum, import_context.live_meeting.statutes
+        quorum = preview.quorum
+        statutes = import_context.live_meeting.statutes
         assert quorum is not None
         has_quorum = quorum.threshold is not None
         state = (_("Reached"), "ok", "done") if quorum.is_reached else (_("Not reached"), "warn", "act")
@@ -340,7 +347,8 @@ class EvotingQuorumCard(CardPanel):
         self.bar.set_parts(parts, total=max(quorum.base, 1), mark=quorum.threshold, sentence=message)
         self.bar.setVisible(has_quorum)
         names = [import_context.electors[party_id].name for party_id in preview.overridden_proxy_givers]
-        count, names = len(names), names[:_MAX_NAMES] + ["…"] * (len(names) > _MAX_NAMES)
+        count = len(names)
+        names = names[:_MAX_NAMES] + ["…"] * (len(names) > _MAX_NAMES)
         self.cancelled_proxies_label.setText(
             ngettext(
                 "{count} proxy is cancelled because {names} voted.",

@@ -51,7 +51,9 @@ from secretariat.ui.widgets.table_view import RowTableView
 
 _IDENTITY_WIDTH = 140
 _MAX_COLUMN_WIDTH = 260
-_PADDING, _SIGN, _ARROW = 16, 38, 36
+_PADDING = 16
+_SIGN = 38
+_ARROW = 36
 _SAMPLE = 500  # Number of lines measured for column widths.
 _SIGNS = {BallotStatus.COUNTED: ("check", "text"), **dict.fromkeys(UNRESOLVED_BALLOT_STATUSES, ("alert", "warn"))}
 
@@ -100,9 +102,11 @@ class BallotLinesTable(CardPanel):
         self, preview: VoteImportPreview, import_context: VoteImportContext, unread: Collection[int]
     ) -> None:
         """Show the file's lines with the mapped columns and the unmapped ones listed in ``unread``."""
-        file, meanings = preview.table, preview.columns.meanings
+        file = preview.table
+        meanings = preview.columns.meanings
         assert file is not None
-        self._import_context, self._titles = import_context, evoting_text.build_line_headings(preview)
+        self._import_context = import_context
+        self._titles = evoting_text.build_line_headings(preview)
         if file is not self._file:
             self._build_headers(file)
         self._visible_columns = [index for index, meaning in enumerate(meanings) if meaning or index in unread]
@@ -136,7 +140,10 @@ class BallotLinesTable(CardPanel):
         for old in (*self.combos, *self._headers):
             old.hide()
             old.deleteLater()
-        self._file, self._shape, self.combos, self._headers = file, None, [], []
+        self._file = file
+        self._shape = None
+        self.combos = []
+        self._headers = []
         for index in range(len(file.headers)):
             combo = ComboField(parent=self._heads)
             combo.setAccessibleName(_("Column: {name}", name=get_column_title(file, index)))
@@ -213,14 +220,13 @@ class BallotLinesTable(CardPanel):
         spans = [
             (header.sectionViewportPosition(section), header.sectionSize(section)) for section in range(header.count())
         ]
-        metrics, column_spans = (
-            QFontMetrics(theme.current().font("caption")),
-            dict(zip(self._visible_columns, spans[2:], strict=True)),
-        )
+        metrics = QFontMetrics(theme.current().font("caption"))
+        column_spans = dict(zip(self._visible_columns, spans[2:], strict=True))
         is_long = any(
             metrics.horizontalAdvance(self._names[index]) > width - 8 for index, (_left, width) in column_spans.items()
         )
-        top, height = metrics.lineSpacing() * (1 + is_long) + 6, self.combos[0].sizeHint().height()
+        top = metrics.lineSpacing() * (1 + is_long) + 6
+        height = self.combos[0].sizeHint().height()
         self._heads.setFixedHeight(top + height + 4)
         self._fixed_headings[0].setGeometry(spans[0][0] + 14, top, spans[0][1] - 16, height)
         self._fixed_headings[1].setGeometry(spans[1][0], top, spans[1][1] - 8, height)
@@ -237,7 +243,8 @@ class BallotLinesTable(CardPanel):
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Scroll the table sideways to reveal the combo box that gains the focus."""
         if event.type() == QEvent.Type.FocusIn and isinstance(watched, ComboField):
-            bar, viewport_width = self.table.horizontalScrollBar(), self.table.viewport().width()
+            bar = self.table.horizontalScrollBar()
+            viewport_width = self.table.viewport().width()
             bar.setValue(bar.value() + min(0, watched.x()) + max(0, watched.geometry().right() + 6 - viewport_width))
         return False
 
@@ -279,7 +286,8 @@ def _build_votes_column() -> TableColumn:
     )
 
 
-_PROMPTS_PER_ROW, _MAX_PROMPTS = 3, 6
+_PROMPTS_PER_ROW = 3
+_MAX_PROMPTS = 6
 _SHORT_WINDOW_HEIGHT = 560  # Below this height only one row of prompts fits.
 _BULK_EXCLUDE_THRESHOLD = 3  # With more unresolved lines, offer to set them all aside.
 
@@ -296,7 +304,8 @@ class VoterPromptBar(Panel):
     def __init__(self) -> None:
         super().__init__("soft", margins=(12, 6, 10, 6), spacing=6)
         self.setProperty("is_needed", True)
-        self.text, self.detail = label("", "medium", wrap=True), label("", "small", wrap=True)
+        self.text = label("", "medium", wrap=True)
+        self.detail = label("", "small", wrap=True)
         self.yes = button("", icon="check", compact=True, on=self.agreed.emit)
         self.key = KeyCap(pgettext("key", "Enter"))
         self.other = button(_("Someone else…"), compact=True, on=self.open_voter_picker, tip="F")
@@ -369,7 +378,8 @@ class MappingPromptBar(Panel):
         ]
         if visible_prompts == self._prompts:
             return
-        self._prompts, self.combos = visible_prompts, {}
+        self._prompts = visible_prompts
+        self.combos = {}
         clear_layout(self._grid)
         for index, prompt in enumerate(self._prompts):
             combo = self.combos[prompt.key] = ComboField([(None, _("To be chosen")), *prompt.options])

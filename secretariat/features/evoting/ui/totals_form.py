@@ -86,7 +86,8 @@ class VoteTotalsCard(CardPanel):
             self._build(edited_polls)
         for (key, college), state in self._states.items():
             box = self._boxes[key]
-            counts, votes = box.counts.get(college, Counter()), count_expected_votes(box, college, import_context)
+            counts = box.counts.get(college, Counter())
+            votes = count_expected_votes(box, college, import_context)
             self._votes[key, college] = votes
             for (field_poll, field_college, name), field in self.fields.items():
                 if (field_poll, field_college) == (key, college) and field.number != counts.get(name, 0):
@@ -109,7 +110,8 @@ class VoteTotalsCard(CardPanel):
 
     def _build(self, edited_polls: frozenset[str]) -> None:
         clear_layout(self._polls)
-        self.fields, self._states = {}, {}
+        self.fields = {}
+        self._states = {}
         for index, box in enumerate(self._boxes.values()):
             if index:
                 self._polls.addWidget(divider_line())
@@ -119,7 +121,8 @@ class VoteTotalsCard(CardPanel):
         set_tab_order(self, tuple(self.fields.values()))
 
     def _build_poll_block(self, box: BallotBox, college: str, keys: tuple[str, ...]) -> QWidget:
-        poll, grid = box.poll, QGridLayout()
+        poll = box.poll
+        grid = QGridLayout()
         set_layout_spacing(grid, spacing=2)
         grid.setHorizontalSpacing(8)
         column_count = 3 if poll.is_for_or_against else 2

@@ -17,7 +17,8 @@ class EvotingSplitView(QWidget):
         super().__init__()
         self.work = Panel("surface", margins=(26, 12, 16, 12), spacing=10)
         self.cards = Panel("window", margins=(16, 14), spacing=12)
-        self._edge, self.scroller = divider_line(vertical=True), ScrollColumn(self.cards)
+        self._edge = divider_line(vertical=True)
+        self.scroller = ScrollColumn(self.cards)
         self.is_narrow = False
         self.setLayout(row((self.work, 1), self._edge, self.scroller, spacing=0))
         self.arrange(is_narrow=False, shows_cards=True)

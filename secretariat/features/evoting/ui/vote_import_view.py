@@ -69,7 +69,8 @@ class VoteImportView(EvotingSplitView):
         self.import_context: VoteImportContext | None = None
         self.preview: VoteImportPreview | None = None
         self._shows_unread = False
-        self.name, self.about = ElidedLabel("", "strong"), ElidedLabel("", "small")
+        self.name = ElidedLabel("", "strong")
+        self.about = ElidedLabel("", "small")
         self.channel = with_accessible_name(
             ComboField([(channel, _(channel.label)) for channel in ADVANCE_CHANNELS]),
             _("Votes cast in advance"),
@@ -83,12 +84,10 @@ class VoteImportView(EvotingSplitView):
         self.chips = ChipBar(wraps=True)
         for key, (title, _statuses) in evoting_text.FILTERS.items():
             self.chips.add_state(key, _(title))
-        self.note, self.lines, self.bar, self.prompt_bar = (
-            VoteImportBanner(),
-            BallotLinesTable(),
-            VoterPromptBar(),
-            MappingPromptBar(),
-        )
+        self.note = VoteImportBanner()
+        self.lines = BallotLinesTable()
+        self.bar = VoterPromptBar()
+        self.prompt_bar = MappingPromptBar()
         self._no_names = make_centred_panel(
             EmptyState("lock", _("This file has only totals, without names"), has_help=False)
         )
@@ -103,12 +102,10 @@ class VoteImportView(EvotingSplitView):
         )
         self.work.add(wrap_layout(self.head), self.chips, self.note, (self.lines, 1), (self._no_names, 1))
         self.work.add(self.prompt_bar, self.bar)
-        self.totals, self.result, self.quorum, self.minutes = (
-            VoteTotalsCard(),
-            ResultCard(),
-            EvotingQuorumCard(),
-            MinutesCard(),
-        )
+        self.totals = VoteTotalsCard()
+        self.result = ResultCard()
+        self.quorum = EvotingQuorumCard()
+        self.minutes = MinutesCard()
         self._result_file_card = CardPanel(
             _("Result file"), link=_("Choose…"), on_link=self.file_requested.emit, spacing=4
         )
@@ -307,7 +304,8 @@ class VoteImportView(EvotingSplitView):
         return line
 
     def _update_line_prompt(self) -> None:
-        line, preview = self._get_current_line(), self.preview
+        line = self._get_current_line()
+        preview = self.preview
         if (
             line is None
             or preview is None
@@ -338,7 +336,8 @@ class VoteImportView(EvotingSplitView):
 
         Enter triggers this only on unresolved lines, so an extra press changes nothing.
         """
-        line, preview = self._get_current_line(), self.preview
+        line = self._get_current_line()
+        preview = self.preview
         if line is None or preview is None:
             return
         if preview.prompts:
@@ -363,7 +362,8 @@ class VoteImportView(EvotingSplitView):
             self.bar.open_voter_picker()
 
     def _assign_voter(self, party_id: int) -> None:
-        line, preview = self._get_current_line(), self.preview
+        line = self._get_current_line()
+        preview = self.preview
         if line is not None and preview is not None:
             was_waiting = line.status in UNRESOLVED_BALLOT_STATUSES
             same = find_same_voter_line_ids(preview.lines, line) if was_waiting else [line.id]

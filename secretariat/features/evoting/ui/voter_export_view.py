@@ -99,7 +99,8 @@ class VoterExportView(EvotingSplitView):
         self._rows: tuple[InvitedVoter, ...] = ()
         self._group = QButtonGroup(self)
         self.tools = {tool: self._build_tool_button(tool) for tool in VotingTool}
-        self.chips, self.count = ChipBar(), ElidedLabel("", "small")
+        self.chips = ChipBar()
+        self.count = ElidedLabel("", "small")
         self.count.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         for key, (title, _test) in _FILTERS.items():
             self.chips.add_state(key, _(title))
@@ -180,7 +181,8 @@ class VoterExportView(EvotingSplitView):
 
     def show_context(self, import_context: VoteImportContext) -> None:
         """Show the meeting's current voters and proxies."""
-        self._import_context, self._rows = import_context, build_invited_voters(import_context)
+        self._import_context = import_context
+        self._rows = build_invited_voters(import_context)
         self.model.replace(self._rows)
         counts = {key: sum(map(test, self._rows)) for key, (_title, test) in _FILTERS.items()}
         self.chips.set_counts(counts)

@@ -52,7 +52,8 @@ def _show_fields_for(form: FormWidget, choice: ComboField, value: object, *keys:
 
 def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> FormPanel:
     """Build the form in which the association states that it may issue tax receipts, and completes its identity."""
-    form, quality = FormWidget(), ComboField([(None, ""), *((kind, _(kind.label)) for kind in BeneficiaryQuality)])
+    form = FormWidget()
+    quality = ComboField([(None, ""), *((kind, _(kind.label)) for kind in BeneficiaryQuality)])
     form.add("quality", _("Type of organisation"), quality, required=True)
     form.add_text("decree", _("Decree"), help=_("Its date, and that of its publication."))
     form.add("purpose", _("Purpose, as in the statutes"), purpose := QPlainTextEdit(), required=True)
@@ -103,7 +104,8 @@ def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> F
 
 def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, is_yearly: bool) -> FormPanel:
     """Build the form that issues the receipt of a gift, or of all its donor's gifts of that calendar year."""
-    form, year = FormWidget(), gift.given_on.year
+    form = FormWidget()
+    year = gift.given_on.year
     of_year = list_pending_in(donor, year)
     amount, total = (format_money(value, EUR) for value in (gift.amount, sum((one.amount for one in of_year), ZERO)))
     scopes = [("gift", _("The gift of {date} ({amount})", date=format_short_date(gift.given_on), amount=amount))]
@@ -154,7 +156,8 @@ def build_yearly_receipts_form(context: UiContext, book: GiftBook) -> FormPanel:
     """Build the form that issues one receipt per donor; its command is the calendar year."""
     period = book.declaration.period
     years = {gift.given_on.year for donor in book.all_donors for gift in donor.pending} or {period.year}
-    form, choice = FormWidget(), ComboField([(year, str(year)) for year in sorted(years, reverse=True)])
+    form = FormWidget()
+    choice = ComboField([(year, str(year)) for year in sorted(years, reverse=True)])
     form.add("year", _("Gifts of the calendar year"), choice)
     form.add_widget(summary := label("", wrap=True))
     form.add_widget(warning := label("", "small", tone="warn", wrap=True))

@@ -102,7 +102,8 @@ class _BookList(ListPage[R]):
         def cancel() -> None:
             self.show_form(forms.build_receipt_cancellation_form(self.context, receipt), self.service.cancel_receipt)
 
-        write, number = partial(self.service.write_receipt, receipt.id), receipt.number
+        write = partial(self.service.write_receipt, receipt.id)
+        number = receipt.number
         preview = partial(preview_print, self.context, self, write, title=number, file_name=f"{number}.pdf")
         printing: MenuItem = (_("Print…"), preview, True)
         cancelling: MenuItem = (_("Cancel the receipt…"), cancel, self.permission)
@@ -250,7 +251,8 @@ class GiftsPage(ListGroupPage):
     """Show the three lists under a choice of year; the receipts have the figures to declare above them."""
 
     def __init__(self, context: UiContext) -> None:
-        self.gifts, self.donors = GiftList(context, self._record_gift), DonorList(context, self._record_gift)
+        self.gifts = GiftList(context, self._record_gift)
+        self.donors = DonorList(context, self._record_gift)
         self.receipts = TaxReceiptList(context, self._record_gift)
         super().__init__(context, _("Gifts"), {"gifts": self.gifts, "donors": self.donors, "receipts": self.receipts})
         self.book: GiftBook | None = None
@@ -339,7 +341,8 @@ class GiftsPage(ListGroupPage):
 
     @needs(Permission.MONEY)
     def _mark_declared(self) -> None:
-        mark, year = self.receipts.service.mark_declared, self.year.value()
+        mark = self.receipts.service.mark_declared
+        year = self.year.value()
         act(self.context, lambda _progress: mark(year), owner=self)
 
     def go_to(self, route: Route) -> None:

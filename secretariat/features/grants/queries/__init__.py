@@ -79,10 +79,12 @@ def load_grants(session: Session, today: date) -> tuple[GrantRow, ...]:
     query = select(Grant, Funder.name, Task.text).select_from(Grant).join(Funder).join(Task)
     if not (records := session.execute(query).all()):
         return ()
-    steps, grant_currency = defaultdict(list), load_grant_currency(session)
+    steps = defaultdict(list)
+    grant_currency = load_grant_currency(session)
     for step in session.scalars(select(GrantStep).order_by(GrantStep.id)):
         steps[step.subsidy_id].append(step)
-    awards, payments = book.load_awards(session), book.load_grant_payments(session)
+    awards = book.load_awards(session)
+    payments = book.load_grant_payments(session)
     rows = []
     for grant, funder, action in records:
         first, last = (load_financial_year(session, year) for year in (grant.year_from, grant.year_to))
@@ -170,7 +172,8 @@ def load_grant_deadlines(session: Session, today: date, days: int = AHEAD_DAYS) 
 
 def compute_grant_year_total(session: Session, rows: tuple[GrantRow, ...], year: int) -> GrantYearTotal:
     """Compute the public money received in a financial year and the legal thresholds that it exceeds."""
-    period, grant_currency = load_financial_year(session, year), load_grant_currency(session)
+    period = load_financial_year(session, year)
+    grant_currency = load_grant_currency(session)
     income = [income for income in book.load_grant_income(session) if period.starts_on <= income.on <= period.ends_on]
     counted_ids = {row.id for row in rows if row.aid.is_counted}
     received = sum_optional_amounts(payment.amount for payment in income if payment.subsidy_id in counted_ids)
@@ -201,7 +204,8 @@ def load_unlinked_income(session: Session) -> tuple[GrantIncomeRow, ...]:
 
 def load_grants_overview(session: Session, today: date) -> GrantsOverview:
     """Load all grants with the yearly totals, and what their forms offer."""
-    rows, year = load_grants(session, today), load_financial_year_containing(session, today).year
+    rows = load_grants(session, today)
+    year = load_financial_year_containing(session, today).year
     return GrantsOverview(
         rows=rows,
         totals=tuple(compute_grant_year_total(session, rows, total_year) for total_year in (year - 1, year)),

@@ -123,7 +123,8 @@ def load_costs(session: Session, row: GrantRow) -> tuple[tuple[GrantExpenseRow, 
     costs: list[GrantExpenseRow] = []
     other_costs: list[GrantExpenseRow] = []
     for expense in _load_expenses(session, starts_on, row.closed_on, set(session.scalars(of_years))):
-        records, paid = by_expense[expense.id], -expense.share
+        records = by_expense[expense.id]
+        paid = -expense.share
         percents = [share.percent for share, _name in records]
         shares = tuple(
             copy_fields(ExpenseShareRow, share, action=name, kept=amount)

@@ -87,9 +87,13 @@ class _DossierDocumentFinder:
     def __init__(
         self, session: Session, grant_detail: GrantDetail, step: GrantStepKind, load_activity: ActivityLoader
     ) -> None:
-        self._session, self._grant_detail, self._step, self._today = session, grant_detail, step, grant_detail.row.today
+        self._session = session
+        self._grant_detail = grant_detail
+        self._step = step
+        self._today = grant_detail.row.today
         self._is_request = step is GrantStepKind.REQUEST
-        self._association, self._officers = load_association(session), load_officers(session, self._today)
+        self._association = load_association(session)
+        self._officers = load_officers(session, self._today)
         self.year = (
             load_financial_year_containing(session, self._today).year - 1
             if self._is_request
@@ -170,7 +174,8 @@ class _DossierDocumentFinder:
         )
 
     def _build_form_row(self) -> DossierDocumentRow:
-        grant_detail, association = self._grant_detail, self._association
+        grant_detail = self._grant_detail
+        association = self._association
         answers = {
             _(question.label): grant_detail.answers.get(question.key)
             for question in QUESTIONS[self._step]
@@ -279,7 +284,8 @@ class _DossierDocumentFinder:
     def _build_activity_row(self) -> DossierDocumentRow:
         title = _("Activity report of {year}", year=self._activity.label)
         readiness = DocumentReadiness.READY if self._activity.is_frozen else DocumentReadiness.TO_FREEZE
-        detail, ends_on = _("from the activity report"), load_financial_year(self._session, self.year).ends_on
+        detail = _("from the activity report")
+        ends_on = load_financial_year(self._session, self.year).ends_on
         # a partial year is not enough, even frozen
         if not self._activity.is_frozen and self._today < ends_on:
             detail = _("the whole year, after {day}", day=grants_text.format_grant_date(ends_on, self._today))

@@ -123,7 +123,8 @@ class GrantFilesDialog(ModalDialog):
 
     def __init__(self, parent: QWidget, context: UiContext, detail: GrantDetail) -> None:
         super().__init__(parent, _("Files of this grant"), detail.row.title, size=QSize(820, 480))
-        self._context, self._detail = context, detail
+        self._context = context
+        self._detail = detail
         self.model = RowTableModel(
             [
                 TableColumn(key="name", title=lambda: _("Name"), kind="strong", stretch=1, width=240),
@@ -138,7 +139,8 @@ class GrantFilesDialog(ModalDialog):
             ],
             parent=self,
         )
-        self.table, self.problem = RowTableView(self.model, name=_("Files of this grant")), ResultStrip("bad")
+        self.table = RowTableView(self.model, name=_("Files of this grant"))
+        self.problem = ResultStrip("bad")
         self.body.addWidget(wrap_in_card(self.table), 1)
         self.body.addWidget(label(_("You can drop one or more files here."), "small"))
         self.body.addWidget(self.problem)
@@ -205,7 +207,8 @@ class GrantFilesDialog(ModalDialog):
         act(self._context, write_temp_copy, on_done=partial(open_file, self._context), owner=self)
 
 
-_ROW_HEIGHT, _HEADER_HEIGHT = 46, 32
+_ROW_HEIGHT = 46
+_HEADER_HEIGHT = 32
 
 
 class GrantDossierDialog(ModalDialog):
@@ -218,20 +221,19 @@ class GrantDossierDialog(ModalDialog):
         on_sent: Callable[[], object],
         document_kind: GrantDocumentKind = GrantDocumentKind.FORM,
     ) -> None:
-        grant, context = dossier.detail.row, page.context
+        grant = dossier.detail.row
+        context = page.context
         due = next((deadline.due_on for deadline in grant.deadlines if deadline.kind is dossier.step), None)
         until = _("to send by {day}", day=format_long_date(due)) if due else ""
         subtitle_parts = (grant.title, grants_text.format_grant_subtitle(grant), until)
         super().__init__(
             page, _("Prepare the grant file"), " · ".join(filter(None, subtitle_parts)), size=QSize(1224, 720)
         )
-        self._page, self._context, self._on_sent, self.dossier, self.document_kind = (
-            page,
-            context,
-            on_sent,
-            dossier,
-            document_kind,
-        )
+        self._page = page
+        self._context = context
+        self._on_sent = on_sent
+        self.dossier = dossier
+        self.document_kind = document_kind
         self.files: Sequence[DossierFile] | None = None
         self._collected_for: GrantDossier | None = None
         self._collect_job: Job | None = None
@@ -246,7 +248,9 @@ class GrantDossierDialog(ModalDialog):
         self.finished.connect(self._cancel_collection)
 
     def _build(self) -> None:
-        self.count, self.remark, self.problem = label("", "sub"), label("", "small", wrap=True), ResultStrip("bad")
+        self.count = label("", "sub")
+        self.remark = label("", "small", wrap=True)
+        self.problem = ResultStrip("bad")
         self.add_document_button = button(
             _("Add a document"),
             "link",
@@ -264,7 +268,8 @@ class GrantDossierDialog(ModalDialog):
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
         self.table.ticked.connect(self._set_required)
         self.table.current_changed.connect(self._on_current_changed)
-        self.caution, self._frame = ResultStrip("bad"), wrap_in_card(self.table)
+        self.caution = ResultStrip("bad")
+        self._frame = wrap_in_card(self.table)
         self._frame.setMinimumHeight(theme.current().px(_HEADER_HEIGHT + 2 * _ROW_HEIGHT))
         holder = Panel("surface", margins=(0,), spacing=8)
         holder.add(self.caution, (self._frame, 1000), self.remark, None)
@@ -274,7 +279,8 @@ class GrantDossierDialog(ModalDialog):
         left = column(
             self.problem, self.saved, row(self.count, None, self.add_document_button), (ScrollColumn(holder), 1)
         )
-        self.preview, self.preview_title = PdfPreview(self._context.runner, has_bar=False), ElidedLabel("", "small")
+        self.preview = PdfPreview(self._context.runner, has_bar=False)
+        self.preview_title = ElidedLabel("", "small")
         self.preview.page_changed.connect(self._on_page_changed)
         self.supply = button(_("Choose the file…"), icon="upload", on=self._attach_missing_file)
         self.absent = EmptyState("file", "", "", [self.supply])
@@ -350,7 +356,9 @@ class GrantDossierDialog(ModalDialog):
         )
         if comparable != self._collected_for:
             self._cancel_collection()
-            self._collected_for, self.files, service = comparable, None, self._context.opened.service(GrantsService)
+            self._collected_for = comparable
+            self.files = None
+            service = self._context.opened.service(GrantsService)
             self._collect_job = act(
                 self._context,
                 lambda progress: service.collect_dossier_files(dossier, progress),
@@ -368,7 +376,8 @@ class GrantDossierDialog(ModalDialog):
         self._collect_job = None
 
     def _show_files(self, files: Sequence[DossierFile]) -> None:
-        self.files, self._collect_job = files, None
+        self.files = files
+        self._collect_job = None
         self._refresh_documents()
         self.preview_document(self.document_kind)
 
@@ -376,7 +385,8 @@ class GrantDossierDialog(ModalDialog):
         return [file for file in self.files or () if file.kind is document_kind]
 
     def _refresh_documents(self) -> None:
-        dossier, look = self.dossier, theme.current()
+        dossier = self.dossier
+        look = theme.current()
         self.table.rows_model().replace(dossier.documents)
         self._frame.setMaximumHeight(
             look.px(_HEADER_HEIGHT) + look.px(_ROW_HEIGHT) * max(2, len(dossier.documents)) + 4
@@ -389,10 +399,8 @@ class GrantDossierDialog(ModalDialog):
             all=len(dossier.required_documents),
         )
         self.count.setText(count_text if ready else _("No document is ready yet"))
-        warnings, funding_warnings = (
-            list_dossier_warnings(dossier),
-            list(grants_text.iter_funding_warnings(dossier.detail)),
-        )
+        warnings = list_dossier_warnings(dossier)
+        funding_warnings = list(grants_text.iter_funding_warnings(dossier.detail))
         self.caution.set_result(
             warnings[0].tone if warnings else "bad",
             "\n".join(warning.text for warning in warnings),
@@ -425,11 +433,10 @@ class GrantDossierDialog(ModalDialog):
         self, document_kind: GrantDocumentKind, file_index: int = 0, *, from_end: bool = False
     ) -> None:
         """Preview one file of a document, starting at its last page if ``from_end``."""
-        self.document_kind, self._file_index = document_kind, file_index
-        chosen, readable = (
-            self._get_selected_document(),
-            [file for file in self._get_files(document_kind) if file.preview_pdf],
-        )
+        self.document_kind = document_kind
+        self._file_index = file_index
+        chosen = self._get_selected_document()
+        readable = [file for file in self._get_files(document_kind) if file.preview_pdf]
         self.complete.setText(
             _("Review the narrative")
             if document_kind is GrantDocumentKind.STORY
@@ -468,7 +475,8 @@ class GrantDossierDialog(ModalDialog):
         self.problem.set_result("bad", str(error))
 
     def _set_required(self, documents: Sequence[DossierDocumentRow], is_wanted: bool) -> None:
-        service, dossier = self._context.opened.service(GrantsService), self.dossier
+        service = self._context.opened.service(GrantsService)
+        dossier = self.dossier
         requirements = {document.kind: is_wanted for document in documents}
         if self._context.check_permission(Permission.MONEY):
             act(
@@ -501,7 +509,9 @@ class GrantDossierDialog(ModalDialog):
 
     def save(self) -> None:
         """Ask for a file name and write the dossier. Does nothing while a save is running."""
-        dossier, suffix, title = self.dossier, self.format_selector.current(), _("Save the grant file")
+        dossier = self.dossier
+        suffix = self.format_selector.current()
+        title = _("Save the grant file")
         kinds = [("ZIP", "*.zip")] if suffix == ".zip" else [("PDF", "*.pdf")]
         if self._save_job or not (
             target := self._context.ask_save(self, title, build_dossier_file_name(dossier, suffix), kinds)
@@ -537,7 +547,8 @@ class GrantDossierDialog(ModalDialog):
             )
             self.sent_button.hide()
             return
-        message, grant = _("“{name}” saved", name=name), self.dossier.detail.row
+        message = _("“{name}” saved", name=name)
+        grant = self.dossier.detail.row
         pending_text = ngettext(
             "{count} item still needs attention. See the first page of the grant file.",
             "{count} items still need attention. See the first page of the grant file.",

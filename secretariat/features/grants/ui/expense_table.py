@@ -27,9 +27,15 @@ from secretariat.ui.widgets.table_delegate import PADDING, CellPainter
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
-_ROW_HEIGHT, _HEADER_HEIGHT, _MAX_VISIBLE_ROWS, _LEAD, _AMOUNT_WIDTH = 34, 32, 8, 15, 116
+_ROW_HEIGHT = 34
+_HEADER_HEIGHT = 32
+_MAX_VISIBLE_ROWS = 8
+_LEAD = 15
+_AMOUNT_WIDTH = 116
 _OTHER_ACTION_COLORS = ("info_fill", "plum_fill", "warn_fill")
-_MAX_NAMED_ACTIONS, _MAX_NAME_LENGTH = 2, 32  # in the legend
+# in the legend
+_MAX_NAMED_ACTIONS = 2
+_MAX_NAME_LENGTH = 32
 
 
 class _ExpenseTotalRow(QWidget):
@@ -45,7 +51,9 @@ class _ExpenseTotalRow(QWidget):
         self.update()
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        painter, header, cells = QPainter(self), self._table.horizontalHeader(), CellPainter()
+        painter = QPainter(self)
+        header = self._table.horizontalHeader()
+        cells = CellPainter()
         for index, column in enumerate(self._table.rows_model().columns):
             if column.key in self.texts and not header.isSectionHidden(index):
                 total = TableColumn(
@@ -77,7 +85,8 @@ class _AmountsCard(CardPanel):
 
     def __init__(self, title: str, hint: str, *buttons: QWidget) -> None:
         super().__init__(margins=(1, 8, 1, 6), spacing=0)
-        self.title, self.hint = label(title, "sub"), label(hint, "small", wrap=True)
+        self.title = label(title, "sub")
+        self.hint = label(hint, "small", wrap=True)
         self.hint.setContentsMargins(_LEAD, 4, _LEAD, 8)
         self.model = RowTableModel(self._build_columns(), parent=self)
         self.table = RowTableView(self.model, row_height=_ROW_HEIGHT, lead=_LEAD, name=title)
@@ -99,7 +108,8 @@ class _AmountsCard(CardPanel):
         self, key: str, title: Callable[[], str], get_amount: Callable[[Any], Decimal], **more: Any
     ) -> TableColumn:
         """Build a column that is wide enough for the longest amount."""
-        detail, look = self._detail, theme.current()
+        detail = self._detail
+        look = theme.current()
         amounts = [detail.actual_cost, detail.planned, *(cost.paid for cost in detail.costs)] if detail else []
         metrics = QFontMetrics(theme.with_tabular_figures(look.font("bodym")))
         longest = max((metrics.horizontalAdvance(self._format_amount(amount)) for amount in amounts), default=0)
@@ -115,7 +125,8 @@ class _AmountsCard(CardPanel):
         )
 
     def _show_rows(self, detail: GrantDetail, rows: Sequence[Any], **totals: Decimal) -> None:
-        self._detail, look = detail, theme.current()
+        self._detail = detail
+        look = theme.current()
         self.model.replace(rows)
         self.table.column_layout.set_columns(self._build_columns())
         self.table.column_layout.fit()
@@ -140,7 +151,8 @@ class ActionBudgetCard(_AmountsCard):
         super().__init__(
             _("Budget of the action"), _("Type what you plan to spend in each category."), carry_button, edit_button
         )
-        self.carry_button, self.edit_button = carry_button, edit_button
+        self.carry_button = carry_button
+        self.edit_button = edit_button
 
     @needs(Permission.MONEY)
     def _request_edit(self) -> None:
@@ -193,7 +205,9 @@ class GrantExpensesCard(_AmountsCard):
         import_button = button(_("Import…"), "link", icon="upload", on=on_import, compact=True, needs=Permission.MONEY)
         hint = _("Choose the expenses from your existing transactions.")
         super().__init__(_("Expenses of the action"), hint, import_button, add_button)
-        self.add_button, self.import_button, self.legend = add_button, import_button, Legend()
+        self.add_button = add_button
+        self.import_button = import_button
+        self.legend = Legend()
         self._tokens: dict[int, str] = {}
         self.add(row(self.legend, margins=(_LEAD, 0, 8, 2)))
         self.table.clicked.connect(self._on_clicked)
@@ -224,7 +238,8 @@ class GrantExpensesCard(_AmountsCard):
         ]
 
     def _paint_bar(self, painter: QPainter, cost: GrantExpenseRow, box: QRect) -> None:
-        look, total_percent = theme.current(), sum(share.percent for share in cost.shares)
+        look = theme.current()
+        total_percent = sum(share.percent for share in cost.shares)
         others = (share for share in cost.shares if share is not cost.own)
         parts = [
             _build_bar_part(cost.own.percent, "accent"),

@@ -74,7 +74,8 @@ from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.validated_form_grid import FieldValidator, FormWidget
 
-_YEAR_ERROR, PERCENT_ERROR = N_("Enter a four-digit year."), N_("Type a whole percentage, from 1 to 100.")
+_YEAR_ERROR = N_("Enter a four-digit year.")
+PERCENT_ERROR = N_("Type a whole percentage, from 1 to 100.")
 
 
 def build_name_completion_field(existing_names: Sequence[str], name: str) -> QLineEdit:
@@ -117,7 +118,8 @@ def open_grant_form(
     page: Page, overview: GrantsOverview, row: GrantRow | None, on_saved: Callable[[int], object]
 ) -> FormDialog:
     """Open the form to create or edit a grant application. ``on_saved`` receives the grant's id."""
-    service, saved = page.context.opened.service(GrantsService), []
+    service = page.context.opened.service(GrantsService)
+    saved = []
     last_year = row.year_to if row and row.year_to != row.year_from else None
     form = FormWidget(page.context, "subsidy", row)
     form.add(
@@ -175,14 +177,16 @@ def open_grant_form(
 
 def open_grant_step_form(page: Page, row: GrantRow, kind: GrantStepKind, *, is_sent: bool = False) -> FormDialog:
     """Open the form of a grant step other than a payment. ``is_sent`` prefills today's date."""
-    service, step = page.context.opened.service(GrantsService), row.step(kind)
+    service = page.context.opened.service(GrantsService)
+    step = row.step(kind)
     form = FormWidget(page.context)
     done_on = step.done_on or (row.today if is_sent else None)
     fixed_values: dict[str, Any] = {"subsidy_id": row.id, "version": row.version}
     make: Callable[..., object]
     send: Callable[[Any], object]
     if kind is GrantStepKind.DECISION:
-        make, send = RecordGrantDecision, service.record_decision
+        make = RecordGrantDecision
+        send = service.record_decision
         form.add_date("done_on", _("Notified on"), done_on, tense=DateTense.PAST, span=6)
         form.add(
             "granted",
@@ -195,7 +199,8 @@ def open_grant_step_form(page: Page, row: GrantRow, kind: GrantStepKind, *, is_s
         form.add_text("refusal", _("Reason, if refused"), row.refusal)
         form.add_date("due_on", _("Answer expected on"), step.due_on, tense=DateTense.COMING, span=6)
     elif kind is GrantStepKind.CONVENTION:
-        make, send = RecordGrantAgreement, service.record_agreement
+        make = RecordGrantAgreement
+        send = service.record_agreement
         form.add_date("done_on", _("Agreement signed on"), done_on, tense=DateTense.PAST, span=4)
         form.add_text("reference", _("Agreement number"), row.reference, span=4)
         form.add_date("due_on", _("To sign by"), step.due_on, tense=DateTense.COMING, span=4)
@@ -212,7 +217,9 @@ def open_grant_step_form(page: Page, row: GrantRow, kind: GrantStepKind, *, is_s
             required=True,
         )
     else:
-        make, send, fixed_values["kind"] = SetGrantStepDates, service.set_step_dates, kind
+        make = SetGrantStepDates
+        send = service.set_step_dates
+        fixed_values["kind"] = kind
         legal_hint = (
             _("Legal deadline: {day}", day=format_date(compute_report_due_date(row.closed_on)))
             if kind is GrantStepKind.REPORT
@@ -246,7 +253,8 @@ def open_grant_instalment_form(
     page: Page, overview: GrantsOverview, detail: GrantDetail, step: GrantStepRow
 ) -> FormDialog:
     """Open the form that plans a payment, corrects one that was received, or notes aid in kind."""
-    service, row = page.context.opened.service(GrantsService), detail.row
+    service = page.context.opened.service(GrantsService)
+    row = detail.row
     notified_on = row.step(GrantStepKind.DECISION).done_on
     legal_hint = ""
     if notified_on and not row.instalments:
@@ -322,7 +330,8 @@ def receive_instalment(page: Page, detail: GrantDetail, step: GrantStepRow) -> N
 
 def open_action_budget_form(page: Page, overview: GrantsOverview, detail: GrantDetail, year: int) -> FormDialog:
     """Open the form with what a grant's action plans to spend in each category during a year."""
-    row, form = detail.row, FormWidget()
+    row = detail.row
+    form = FormWidget()
     amounts = {str(line.id): line.budgets.get(year) for line in detail.lines}
     for category in overview.categories:
         is_offered = not category.is_hidden and category.key is not CategoryKey.BAD_DEBTS
@@ -419,10 +428,14 @@ def open_expense_shares_form(
     page: Page, detail: GrantDetail, actions: Sequence[str], cost: GrantExpenseRow | None
 ) -> FormDialog:
     """Open the form that changes the shares of an expense or, without one, charges several to a grant's action."""
-    service, row, ticked = page.context.opened.service(GrantsService), detail.row, [cost] if cost else []
+    service = page.context.opened.service(GrantsService)
+    row = detail.row
+    ticked = [cost] if cost else []
     shares = [share for share in cost.shares if share is not cost.own] if cost else []
-    count, others = max(2, len(shares) + 1), [action for action in actions if action != row.action]
-    form, summary = FormWidget(), ResultStrip()
+    count = max(2, len(shares) + 1)
+    others = [action for action in actions if action != row.action]
+    form = FormWidget()
+    summary = ResultStrip()
     form.add(
         "percent", _("Share of this action, in %"), CountEdit(PERCENT_ERROR), required=True, missing=_(PERCENT_ERROR)
     )
@@ -455,7 +468,8 @@ def open_expense_shares_form(
     def build_command(values: dict[str, Any]) -> ShareExpenses:
         percents = [(row.action, values["percent"])]
         for index in range(count):
-            name, percent = values[f"action{index}"], values[f"percent{index}"]
+            name = values[f"action{index}"]
+            percent = values[f"percent{index}"]
             if bool(name) != bool(percent):
                 error = UserError(N_("Enter a name and a share from 1 to 100 for each action."))
                 raise ValidationError({f"percent{index}" if name else f"action{index}": error})
@@ -544,7 +558,8 @@ def _add_variance_fields(form: FormWidget, dossier: GrantDossier) -> None:
 
 def open_grant_answers_form(page: Page, dossier: GrantDossier, over: ModalDialog | None = None) -> FormDialog:
     """Open a dialog with the questions of a grant form, unanswered required ones first."""
-    answers, today = dossier.detail.answers, dossier.detail.row.today
+    answers = dossier.detail.answers
+    today = dossier.detail.row.today
     helps = {
         "full_time": _("A number, or a list of jobs such as “100 % + 80 % 6 months”"),
         "notice": _("Date and method, such as a notice at the office"),
@@ -569,7 +584,8 @@ def open_grant_answers_form(page: Page, dossier: GrantDossier, over: ModalDialog
 
 def open_grant_narrative_form(page: Page, dossier: GrantDossier, over: ModalDialog | None = None) -> FormDialog:
     """Open a dialog to edit a grant's narrative report and explain each large budget variance."""
-    detail, text = dossier.detail, QPlainTextEdit()
+    detail = dossier.detail
+    text = QPlainTextEdit()
     form = FormWidget()
     form.add(
         STORY_KEY,

@@ -44,7 +44,8 @@ def _get_step_state(grant: GrantRow, kind: GrantStepKind, *, is_done: bool) -> S
 
 
 def _build_dated_step(grant: GrantRow, kind: GrantStepKind) -> ProgressStep:
-    step, today = grant.step(kind), grant.today
+    step = grant.step(kind)
+    today = grant.today
     due_on = grant.report_due_on if kind is GrantStepKind.REPORT and grant.granted else step.due_on
     detail = locale_formatting.format_short_day_month(step.done_on, today) if step.done_on else ""
     if not detail and due_on and not grant.is_over:
@@ -60,7 +61,8 @@ def _build_payment_step(grant_detail: GrantDetail, kind: GrantStepKind) -> Progr
     grant = grant_detail.row
     instalments = [instalment for instalment in grant.instalments if instalment.kind is kind]
     received = [instalment.amount for instalment in instalments if instalment.done_on and instalment.amount]
-    name, awaited = _(kind.label), sum(instalment.amount or 0 for instalment in instalments)
+    name = _(kind.label)
+    awaited = sum(instalment.amount or 0 for instalment in instalments)
     if len(instalments) > 1:
         name = _("Advances {count} of {all}", count=len(received), all=len(instalments))
     if kind is GrantStepKind.BALANCE and (grant_detail.withheld or not instalments):
@@ -102,7 +104,9 @@ class FundingSourcesCard(CardPanel):
 
     def __init__(self) -> None:
         super().__init__(margins=_MARGINS, spacing=6)
-        self.sentence, self.bar, self.legend = ElidedLabel("", "small"), StackBar(), Legend()
+        self.sentence = ElidedLabel("", "small")
+        self.bar = StackBar()
+        self.legend = Legend()
         self.add(row(label(_("Funding of the action"), "sub"), None, self.sentence), self.bar, self.legend)
 
     def show_detail(self, detail: GrantDetail) -> None:
@@ -141,7 +145,8 @@ class GrantNarrativeCard(CardPanel):
 
     def __init__(self, edit: Callable[[], object]) -> None:
         super().__init__(margins=_MARGINS, spacing=4)
-        self.origin, self.text = label("", "small"), label("", wrap=True)
+        self.origin = label("", "small")
+        self.text = label("", wrap=True)
         self.edit_button = button(
             _("Review the text"), "link", icon="edit", on=edit, compact=True, needs=Permission.MONEY
         )
@@ -184,7 +189,8 @@ class GrantDossierCard(CardPanel):
 
     def __init__(self, on_sent: Callable[[], object]) -> None:
         super().__init__(margins=_MARGINS, spacing=8)
-        self.count, self.entries = label("", "small"), EntryList(spacing=8, line=WrappedEntryButton)
+        self.count = label("", "small")
+        self.entries = EntryList(spacing=8, line=WrappedEntryButton)
         self.sent_button = button(
             _("Mark as sent…"), "link", icon="send", on=on_sent, compact=True, needs=Permission.MONEY
         )
@@ -196,7 +202,8 @@ class GrantDossierCard(CardPanel):
 
     def show_dossier(self, dossier: GrantDossier) -> None:
         """List the required documents with their readiness, or show the sending date once sent."""
-        self._documents, connected_count = dossier.required_documents, len(self.entries.lines())
+        self._documents = dossier.required_documents
+        connected_count = len(self.entries.lines())
         ready = sum(document.readiness is DocumentReadiness.READY for document in self._documents)
         self.count.setText(
             ngettext("{count} document of {all}", "{count} documents of {all}", ready, all=len(self._documents))

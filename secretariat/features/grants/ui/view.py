@@ -75,9 +75,12 @@ WIDTH = 272
 
 
 def _paint_row(painter: QPainter, grant: GrantRow, box: QRect) -> None:
-    look, (status_text, tone) = theme.current(), grants_text.format_grant_status(grant)
-    amount, line_height = grants_text.format_grant_amount(grant.amount, grant.currency), look.px(16)
-    top, small = box.center().y() - line_height // 2 + 1, look.font("small")
+    look = theme.current()
+    status_text, tone = grants_text.format_grant_status(grant)
+    amount = grants_text.format_grant_amount(grant.amount, grant.currency)
+    line_height = look.px(16)
+    top = box.center().y() - line_height // 2 + 1
+    small = look.font("small")
     amount_width = QFontMetrics(small).horizontalAdvance(amount) + 4
     is_refused = grant.standing is GrantStatus.REFUSED
     draw_elided_text(
@@ -187,7 +190,8 @@ class GrantList(QFrame):
             "search", _("No grant matches"), "", [button(_("Show all grants"), on=self.search.clear)]
         )
         self._stack = make_stack(self.table, make_centred_panel(empty_state))
-        self.total, self.rules = label("", "strong", wrap=True), label("", "small", wrap=True)
+        self.total = label("", "strong", wrap=True)
+        self.rules = label("", "small", wrap=True)
         foot = Panel("surface", margins=(16, 8, 12, 10), spacing=1)
         foot.add(self.total, self.rules)
         top = row(self.search, margins=(12,))
@@ -226,7 +230,8 @@ class GrantList(QFrame):
         self.total.setToolTip("\n".join(summaries))
 
 
-_NARROW_WIDTH, _SIDE_WIDTH = 1240, 320
+_NARROW_WIDTH = 1240
+_SIDE_WIDTH = 320
 _MAX_WIDGET_WIDTH = 16_777_215
 
 
@@ -240,7 +245,8 @@ class GrantsView(Page):
         self.dossier: GrantDossier | None = None
         self._selected_id: int | None = None
         self._pending_id: int | None = None
-        self._is_narrow, self._is_entered = False, False
+        self._is_narrow = False
+        self._is_entered = False
         self.list = GrantList()
         self.list.setFixedWidth(theme.current().px(WIDTH))
         self.detail = wrap_layout(
@@ -276,7 +282,9 @@ class GrantsView(Page):
 
     def _build_header(self) -> QWidget:
         self.back = icon_button("back", _("Back to the list"), on=self.on_escape)
-        self.title, self.about, self.pill = ElidedLabel("", "title"), ElidedLabel("", "small"), Pill()
+        self.title = ElidedLabel("", "title")
+        self.about = ElidedLabel("", "small")
+        self.pill = Pill()
         self.files = button("", icon="folder", on=self.open_files)
         self.prepare = button(
             _("Prepare the grant file"),
@@ -295,19 +303,16 @@ class GrantsView(Page):
 
     def _build_body(self) -> QWidget:
         self.strips: list[ResultStrip] = []
-        self._warnings_layout, self.unlinked_strip = column(), ResultStrip("info")
+        self._warnings_layout = column()
+        self.unlinked_strip = ResultStrip("info")
         self.link_button = button(_("Link to this grant"), "link", on=self._link_income, compact=True)
         self.unlinked_strip.add_action(self.link_button)
         self.renew_button = button("", icon="copy", on=self.repeat_record)
-        self.costs, self.payers = (
-            GrantExpensesCard(self.edit_expense, self.import_expenses),
-            grant_detail_cards.FundingSourcesCard(),
-        )
+        self.costs = GrantExpensesCard(self.edit_expense, self.import_expenses)
+        self.payers = grant_detail_cards.FundingSourcesCard()
         self.budget = ActionBudgetCard(self._copy_last_year_budget)
-        self.story, self.deadline = (
-            grant_detail_cards.GrantNarrativeCard(lambda: self._open_document(GrantDocumentKind.STORY)),
-            grant_detail_cards.GrantDeadlineCard(),
-        )
+        self.story = grant_detail_cards.GrantNarrativeCard(lambda: self._open_document(GrantDocumentKind.STORY))
+        self.deadline = grant_detail_cards.GrantDeadlineCard()
         self.dossier_card = grant_detail_cards.GrantDossierCard(self.open_sent_date_form)
         self._side = wrap_layout(column(self.deadline, self.dossier_card, None, spacing=12))
         self._side.setFixedWidth(theme.current().px(_SIDE_WIDTH))
@@ -390,12 +395,16 @@ class GrantsView(Page):
 
     def _clear_detail(self, _error: object = None) -> None:
         self.detail_query.clear()
-        self._selected_id, self.dossier, self._is_entered = None, None, False
+        self._selected_id = None
+        self.dossier = None
+        self._is_entered = False
         self._right.setCurrentIndex(0)
         self._arrange()
 
     def _show(self, dossier: GrantDossier) -> None:
-        self.dossier, detail, grant = dossier, dossier.detail, dossier.detail.row
+        self.dossier = dossier
+        detail = dossier.detail
+        grant = dossier.detail.row
         status_text, tone = grants_text.format_grant_status(grant)
         if grant.standing is GrantStatus.TO_RENDER:
             status_text = _("Report due {when}", when=status_text)
@@ -552,7 +561,8 @@ class GrantsView(Page):
     def _show_more(self) -> None:
         if self.dossier is None:
             return
-        party_id, actions = self.dossier.detail.party_id, []
+        party_id = self.dossier.detail.party_id
+        actions = []
         actions += [(_("Edit the grant"), self.edit_record)] * self._is_editable
         actions += [(self.renew_button.text(), self.repeat_record)]
         actions += [(_("Funder’s record"), partial(self.context.go_to, MemberRoute(party_id or 0)))] * bool(party_id)
@@ -623,10 +633,8 @@ class GrantsView(Page):
         """Open the form of the action's budget. For a grant over several years, first ask for which."""
         if not (self._is_editable and self.dossier and self.overview) or QApplication.activeModalWidget():
             return
-        grant, open_form = (
-            self.dossier.detail.row,
-            partial(open_action_budget_form, self, self.overview, self.dossier.detail),
-        )
+        grant = self.dossier.detail.row
+        open_form = partial(open_action_budget_form, self, self.overview, self.dossier.detail)
         if grant.year_from == grant.year_to:
             open_form(grant.year_from)
         else:

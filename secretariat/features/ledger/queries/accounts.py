@@ -88,7 +88,8 @@ def iter_daily_movements(session: Session, *conditions: ColumnElement[bool]) -> 
 
 def load_account_rows(session: Session) -> tuple[AccountRow, ...]:
     """Load the accounts in the association's currency, by kind and then in order of creation."""
-    balances, kinds = load_account_balances(session), list(AccountKind)
+    balances = load_account_balances(session)
+    kinds = list(AccountKind)
     accounts = session.scalars(select(Account).where(Account.currency.in_(("", load_currency(session).code))))
     return tuple(
         copy_fields(

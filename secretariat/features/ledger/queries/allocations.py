@@ -79,7 +79,8 @@ def load_allocations(session: Session, *conditions: ColumnElement[bool]) -> list
 
     ``conditions`` filter splits and transactions, and must keep or drop a payment together with what follows it.
     """
-    total, credit = func.sum(Split.amount, type_=Cents), alias(Credit, "credit")
+    total = func.sum(Split.amount, type_=Cents)
+    credit = alias(Credit, "credit")
     targets = (original_payment_id(), Split.receivable_id, Split.category_id, Split.event_id)
     query = (
         select_splits(*targets, total, func.count(Transaction.booked_on) == 0, func.count(credit.id) > 0)
@@ -94,7 +95,8 @@ def load_allocations(session: Session, *conditions: ColumnElement[bool]) -> list
 
 def load_credits(session: Session, party_ids: Collection[int] | None = None) -> dict[int, list[PaymentCredit]]:
     """Load the money received and kept for its payers, by party id, oldest first. Unknown payers are under 0."""
-    payment, total = alias(Transaction, "original"), func.sum(Split.amount, type_=Cents)
+    payment = alias(Transaction, "original")
+    total = func.sum(Split.amount, type_=Cents)
     columns = (payment.party_id, payment.id, Credit.id, payment.paid_on, payment.amount)
     query = (
         select_splits(*columns, total)

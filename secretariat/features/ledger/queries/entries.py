@@ -81,7 +81,9 @@ def load_entries(
     Opening balances make no entry: ``load_account_balances`` includes them. With ``category_ids`` it is quicker, but
     only the postings to those categories are complete.
     """
-    bad_debts_id, of_receivables, of_splits = load_category_id(session, CategoryKey.BAD_DEBTS), [], []
+    bad_debts_id = load_category_id(session, CategoryKey.BAD_DEBTS)
+    of_receivables = []
+    of_splits = []
     if first_on > date.min:
         of_receivables.append(_is_active_between(first_on, last_on))
         of_splits.append(Transaction.booked_on >= first_on)
@@ -140,7 +142,8 @@ def _is_active_between(first_on: date, last_on: date) -> ColumnElement[bool]:
 
 
 def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dict[int, ReceivableHistory]:
-    own, payment = Receivable.__table__.c, Transaction.__table__.c
+    own = Receivable.__table__.c
+    payment = Transaction.__table__.c
     query = (
         select(
             own.id,
@@ -189,7 +192,9 @@ def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dic
 
 def _load_splits(session: Session, last_on: date, *conditions: ColumnElement[bool]) -> list[BookedSplit]:
     original_table = Transaction.__table__.alias("original")
-    split, own, original = Split.__table__.c, Transaction.__table__.c, original_table.c
+    split = Split.__table__.c
+    own = Transaction.__table__.c
+    original = original_table.c
     query = (
         select(
             own.booked_on,

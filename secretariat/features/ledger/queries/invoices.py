@@ -49,7 +49,8 @@ def load_invoice_rows(
     session: Session, ids: Collection[int] | None = None, *, receivable_ids: Collection[int] | None = None
 ) -> tuple[InvoiceRow, ...]:
     """Load invoices and credit notes in order of issue, optionally filtered by id or by receivable."""
-    earlier, later = alias(Invoice, "earlier"), alias(Invoice, "later")
+    earlier = alias(Invoice, "earlier")
+    later = alias(Invoice, "later")
     conditions = []
     if ids is not None:
         conditions.append(Invoice.id.in_(ids))

@@ -44,7 +44,9 @@ class BalanceSql:
             changed = changed.where(ReceivableAdjustment.receivable_id.in_(ids))
         self._received = received.group_by(Split.receivable_id).subquery()
         self._changed = changed.group_by(ReceivableAdjustment.receivable_id).subquery()
-        self._kind, self._on, self._conditions = kind, on, conditions
+        self._kind = kind
+        self._on = on
+        self._conditions = conditions
         self.is_changed = self._changed.c.receivable_id.is_not(None)
         self.amount = type_coerce(kind.amount + func.coalesce(self._changed.c.by, 0, type_=Cents), Cents)
         self.paid = func.coalesce(self._received.c.paid, 0, type_=Cents)

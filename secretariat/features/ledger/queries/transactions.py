@@ -83,9 +83,12 @@ def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[Transa
     categories = {category.id: category for category in session.scalars(select(FinanceCategory))}
     category_ids = _list_category_ids(chosen, categories.values())
     kinds = FIGURE_TARGETS[chosen.figure or BookFigure.RESULT]
-    currency, rows, shares = load_currency(session), [], {}
+    currency = load_currency(session)
+    rows = []
+    shares = {}
     names = dict(session.execute(select(Party.id, Party.name)).all())
-    first_on, last_on = chosen.first_on or date.min, chosen.last_on or LATEST
+    first_on = chosen.first_on or date.min
+    last_on = chosen.last_on or LATEST
     entries = load_entries(session, chosen.basis, last_on, first_on=first_on, category_ids=category_ids)
     owed_ids = tuple({entry.receivable_id for entry in entries if entry.receivable_id is not None})
     of_entries = ReceivableFilter(is_open=False, ids=owed_ids if len(owed_ids) <= _MOST_IDS else None)
@@ -103,7 +106,8 @@ def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[Transa
             continue
         name = names.get(entry.party_id or 0, entry.name)
         category_id = postings[0].target.id if postings[0].target.kind is TargetKind.CATEGORY else None
-        debt, state = owed.get(entry.receivable_id or 0), _(_CAUSE_LABELS[entry.cause])
+        debt = owed.get(entry.receivable_id or 0)
+        state = _(_CAUSE_LABELS[entry.cause])
         if debt is not None and entry.cause in (EntryCause.CALLED, EntryCause.BEGUN):
             state = _describe_settlement(debt, currency)
         label = " · ".join(filter(None, (name, debt.label if debt else entry.description, state)))
@@ -201,9 +205,11 @@ def _load_rows(session: Session, chosen: TransactionFilter) -> tuple[Transaction
         elif row.is_chosen and (row.account_id is None or chosen.account_id is not None):
             is_own = chosen.account_id in (None, row.own_account_id)
             shares[row.transaction_id] += row.amount if is_own else ZERO
-    currency, rows = load_currency(session), []
+    currency = load_currency(session)
+    rows = []
     for row in session.execute(_select_transactions().where(*conditions)):
-        name, parts = row.party_name or row.payer, tuple(splits[row.id])
+        name = row.party_name or row.payer
+        parts = tuple(splits[row.id])
         description = row.description or _describe(row, name)
         ticked_id, is_cleared = other_ticks.get(row.id, (row.account_id, row.is_cleared))
         rows.append(
@@ -329,7 +335,8 @@ def _select_split_rows(split_conditions: list[ColumnElement[bool]]) -> Select[An
 
 
 def _select_transactions() -> Query:
-    original, slip = alias(Transaction, "original"), alias(Transaction, "slip")
+    original = alias(Transaction, "original")
+    slip = alias(Transaction, "slip")
     columns: tuple[Any, ...] = (
         Transaction.id,
         Transaction.version,

@@ -317,7 +317,8 @@ def _post_as_paid(
 
 
 def _iter_accrual_entries(receivable: ReceivableHistory, settings: EntrySettings) -> Iterator[BookEntry]:
-    debt, category = receivable.debt_target, PostingTarget(TargetKind.CATEGORY, receivable.category_id)
+    debt = receivable.debt_target
+    category = PostingTarget(TargetKind.CATEGORY, receivable.category_id)
     is_unchanged = not (receivable.changes or receivable.invoices or receivable.cancelled_on)
     if is_unchanged and receivable.earned_on <= receivable.called_on:
         if amount := receivable.amount:  # by far the commonest case
@@ -325,7 +326,9 @@ def _iter_accrual_entries(receivable: ReceivableHistory, settings: EntrySettings
         return
     deferred = PostingTarget(TargetKind.PREPAID_EXPENSE if receivable.amount < 0 else TargetKind.DEFERRED_INCOME)
     bad_debts = PostingTarget(TargetKind.CATEGORY, settings.bad_debts_id)
-    causes, before, lost = receivable.list_causes(), (ZERO,) * 5, ZERO
+    causes = receivable.list_causes()
+    before = (ZERO,) * 5
+    lost = ZERO
     targets = (debt, _VAT, bad_debts, category, deferred)
     for on in sorted(causes):
         owed = receivable.compute_owed(on)
@@ -402,7 +405,8 @@ def _iter_transaction_entries(
     splits: Sequence[BookedSplit], postings_by_split: Mapping[int, list[Posting]]
 ) -> Iterator[BookEntry]:
     postings: list[Posting] = []
-    total, is_transfer = ZERO, True
+    total = ZERO
+    is_transfer = True
     for index, split in enumerate(splits, start=1):
         total += split.amount
         is_transfer = is_transfer and split.account_id is not None
@@ -425,4 +429,6 @@ def _iter_transaction_entries(
         voucher = split.number or f"OP-{split.transaction_id}"
         person = (split.party_id, split.name, split.description)
         yield BookEntry(split.on, cause, voucher, tuple(postings), split.transaction_id, None, *person)
-        postings, total, is_transfer = [], ZERO, True
+        postings = []
+        total = ZERO
+        is_transfer = True

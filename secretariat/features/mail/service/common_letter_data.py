@@ -63,7 +63,8 @@ def build_card_enclosure(store: Store, association: AssociationDetail, on: date)
 
 def build_bank_details_enclosure(stationery: Stationery) -> tuple[Enclosure, ...]:
     """Build the enclosure with the association's bank details; off by default, empty without an IBAN."""
-    association, label = stationery.association, _("Bank details of the association")
+    association = stationery.association
+    label = _("Bank details of the association")
 
     @cache
     def build_file() -> MailAttachment:

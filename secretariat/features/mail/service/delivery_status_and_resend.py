@@ -145,11 +145,9 @@ class DeliveryTrackingActions(OutboxBase):
                     day=format_date(created_on),
                 )
             for message in messages:
-                message.state, message.state_at, message.sent_on = (
-                    _SENT_STATE_BY_CHANNEL[message.channel],
-                    unit.now,
-                    day,
-                )
+                message.state = _SENT_STATE_BY_CHANNEL[message.channel]
+                message.state_at = unit.now
+                message.sent_on = day
             self._notify_if_fully_sent(unit, mailing_id)
             return len(messages)
 
@@ -177,11 +175,9 @@ class DeliveryTrackingActions(OutboxBase):
             unit.label(N_("The letter to {name} will not be posted"), name=format_recipient_names(messages))
             for message in messages:
                 stale_reason = self._find_stale_reason(unit, unit.get(Mailing, message.mailing_id), [message])
-                message.state, message.state_at, message.reply = (
-                    MessageState.WITHDRAWN,
-                    unit.now,
-                    stale_reason or StaleReason.KEPT,
-                )
+                message.state = MessageState.WITHDRAWN
+                message.state_at = unit.now
+                message.reply = stale_reason or StaleReason.KEPT
             unit.is_undoable = False  # if a new letter follows, an undo would produce a duplicate
             self._notify_if_fully_sent(unit, messages[0].mailing_id)
 
@@ -194,7 +190,8 @@ class DeliveryTrackingActions(OutboxBase):
                 raise MessageStateError(N_("Only a message that was sent can be marked as returned."))
             for returned in (message, *queries.load_companion_messages(unit.session, message)):
                 returned.state = MessageState.REFUSED if message.channel is Channel.EMAIL else MessageState.RETURNED
-                returned.state_at, returned.returned_on = unit.now, self._resolve_past_date(unit, on)
+                returned.state_at = unit.now
+                returned.returned_on = self._resolve_past_date(unit, on)
                 returned.return_reason = reason.strip()
 
     def stop_retrying(self, message_id: int) -> None:
@@ -209,7 +206,9 @@ class DeliveryTrackingActions(OutboxBase):
             if not (messages := unit.session.scalars(waiting.with_for_update()).all()):
                 raise MessageStateError(N_("This e-mail is not waiting for another attempt any more."))
             for deferred in messages:
-                deferred.state, deferred.state_at, deferred.next_at = MessageState.REFUSED, unit.now, None
+                deferred.state = MessageState.REFUSED
+                deferred.state_at = unit.now
+                deferred.next_at = None
             unit.is_undoable = False  # if a new message follows, an undo would produce a duplicate
             self._notify_if_fully_sent(unit, message.mailing_id)
 
@@ -274,7 +273,9 @@ class DeliveryTrackingActions(OutboxBase):
                 if message.state is MessageState.REFUSED:
                     continue  # already processed
                 unit.label(N_("E-mail to {name} refused"), name=message.name)
-                message.state, message.state_at, message.reply = MessageState.REFUSED, unit.now, report.reply
+                message.state = MessageState.REFUSED
+                message.state_at = unit.now
+                message.reply = report.reply
                 message.returned_on = self._today(unit)
             if not messages:
                 return None
@@ -354,7 +355,8 @@ def _add_replacement(
     *,
     next_at: datetime | None,
 ) -> None:
-    row, address = build_message_columns(copy, mailing.sender), copy.address
+    row = build_message_columns(copy, mailing.sender)
+    address = copy.address
     replacement = unit.add(
         Message(**row, mailing_id=mailing.id, state_at=unit.now, next_at=next_at, seat=unit.workstation)
     )

@@ -84,11 +84,9 @@ class EnqueueActions(OutboxBase):
         with self._store.write(N_("“{title}” added to the outbox"), title=command.title) as unit:
             held_until = unit.now + timedelta(seconds=command.held_s)
             mailing = Mailing(**Mailing.column_values(command), created_at=unit.now, held_until=held_until)
-            mailing.created_by, mailing.seat, mailing.written_in = (
-                unit.actor,
-                unit.workstation,
-                self._get_file_identity(),
-            )
+            mailing.created_by = unit.actor
+            mailing.seat = unit.workstation
+            mailing.written_in = self._get_file_identity()
             unit.add(mailing)
             for kind in find_mailing_kinds(mailing.kind):
                 kind.on_queued(unit, mailing, command.stamp)
@@ -155,7 +153,9 @@ class EnqueueActions(OutboxBase):
                 raise NothingToSendError(N_("This mailing has no pending messages."))
             unit.label(N_("The rest of “{title}” will not be sent"), title=mailing.title)
             for message in rest:
-                message.state, message.state_at, message.reply = MessageState.WITHDRAWN, unit.now, StaleReason.GIVEN_UP
+                message.state = MessageState.WITHDRAWN
+                message.state_at = unit.now
+                message.reply = StaleReason.GIVEN_UP
             unit.is_undoable = False  # if new messages follow, an undo would produce duplicates
 
     def send_copy(self, message_id: int, sender: str) -> int:
@@ -262,7 +262,9 @@ def guard_sent_messages(unit: WriteUnit, images: Sequence[RowChange]) -> None:
 
 def _spool_messages(command: QueueMailing, progress: Progress | None, *, by_microsoft: bool) -> DiskBackedMap[Any]:
     """Write the packed messages to a temporary file, numbered from 0."""
-    packer, spool, reply = BlobPacker(), DiskBackedMap[Any](), ""
+    packer = BlobPacker()
+    spool = DiskBackedMap[Any]()
+    reply = ""
     can_send = False
     for message in command.messages:
         if by_microsoft and message.channel is Channel.EMAIL and _measure_email(message) > MICROSOFT_MAX_BYTES:

@@ -45,7 +45,8 @@ class OutboxBase(BaseService):
 
     def _mark_automatic(self, unit: WriteUnit) -> None:
         """Mark the unit as done by the program, so that the user is not notified and cannot undo it."""
-        unit.workstation, unit.is_undoable = "", False
+        unit.workstation = ""
+        unit.is_undoable = False
 
     def _find_stale_reason(
         self, unit: ReadUnit, mailing: Mailing, messages: Sequence[Any], at: datetime | None = None
@@ -60,7 +61,8 @@ class OutboxBase(BaseService):
         unit.session.flush()
         if unit.session.scalar(_FIND_UNSENT, {"mailing": mailing_id}) is not None:
             return
-        mailing, change_count = unit.get(Mailing, mailing_id), len(unit.row_changes)
+        mailing = unit.get(Mailing, mailing_id)
+        change_count = len(unit.row_changes)
         for kind in find_mailing_kinds(mailing.kind):
             kind.on_sent(unit, mailing)
         unit.session.flush()

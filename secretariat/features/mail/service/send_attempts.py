@@ -89,7 +89,8 @@ class SendQueueActions(OutboxBase):
                 mailing, _zone, parts_cache = self._load_cached_mailing(unit, message.mailing_id)
                 if previous_mailing_id is not None and previous_mailing_id != mailing.id:
                     self._notify_if_fully_sent(unit, previous_mailing_id)
-                previous_mailing_id, number = mailing.id, message.number
+                previous_mailing_id = mailing.id
+                number = message.number
                 if not (stale_reason := self._find_stale_reason(unit, mailing, claimed)):
                     content = queries.load_message_content(unit.session, message, others, parts_cache)
                     return ClaimedEmail(number=number, kind=mailing.kind, content=content)

@@ -170,7 +170,8 @@ def build_recipient_values(
 
     The greetings, the first name and the ending are those of the adults who read the mail.
     """
-    family, call = recipient.family, format_civility_call(recipient)
+    family = recipient.family
+    call = format_civility_call(recipient)
     ending = format_gender_ending(_list_civilities(recipient))
     first_names = [recipient.first_name] if family is None else [adult.first_name for adult in family.adults]
     first_name = format_list(first_names) if all(first_names) else ""
@@ -187,7 +188,8 @@ def build_recipient_values(
         salutation = _("{civility}, dear members,", civility=call)
     elif ending == "e":  # also for a representative: « Madame, cher adhérent » looks like a mistake
         salutation = pgettext("woman", "{civility}, dear member,", civility=call)
-    address, fact_values = recipient.address, dict(zip(TEMPLATE_FACTS, recipient.facts, strict=False))
+    address = recipient.address
+    fact_values = dict(zip(TEMPLATE_FACTS, recipient.facts, strict=False))
     town = f"{address.postcode} {address.city}".strip()
     return {
         **{

@@ -74,7 +74,8 @@ class Placeholder:
     origin: str = ""
 
 
-BOX, BOX_END = Placeholder(mark="[encadré]"), Placeholder(mark="[fin de l’encadré]")
+BOX = Placeholder(mark="[encadré]")
+BOX_END = Placeholder(mark="[fin de l’encadré]")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -350,7 +351,8 @@ def _build_syntax_error(line: int) -> InvalidTemplateError:
 
 
 def _find_error_line(error: BaseException) -> int:
-    trace, line = error.__traceback__, 1
+    trace = error.__traceback__
+    line = 1
     while trace is not None:
         if trace.tb_frame.f_code.co_filename == "<template>":
             line = trace.tb_lineno

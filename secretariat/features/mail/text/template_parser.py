@@ -20,7 +20,8 @@ _TAG = re.compile(r"(\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\})", re.S)
 # Empty lines end a paragraph, and a placeholder such as « [ordre du jour] » has its own line.
 _GAP = re.compile(r"(\n[ \t]*\n\s*|\n(?=[ \t]*\[[^\]\n]*\][ \t]*(?:\n|\Z))|(?<=\])[ \t]*\n)")
 # A paragraph that is switched off stays in the text as a comment, which is not printed.
-_OFF, _END = "{#éteint ", "#}"
+_OFF = "{#éteint "
+_END = "#}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -222,7 +223,8 @@ def describe_condition_results(results: Sequence[tuple[str, bool]]) -> str:
     tests = ((_parse_condition(condition), holds) for condition, holds in results)
     facts = [fact for test, holds in tests if test for fact in _split_test(test, holds, nodes.And)]
     stated = {_describe_test(*fact) for fact in facts}
-    texts, or_word = [], _("or")
+    texts = []
+    or_word = _("or")
     for fact in facts:
         # Of « A or B », what another fact rules out is left unsaid.
         options = [

@@ -77,10 +77,13 @@ from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator, set_control_value
 
 _TOP = Qt.AlignmentFlag.AlignTop
-_SIZE, _LEFT_WIDTH = QSize(888, 520), 466
+_SIZE = QSize(888, 520)
+_LEFT_WIDTH = 466
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 _SERVER_FIELDS = ("server", "port", "encryption", "username", "incoming")
-_BY_PASSWORD, _BY_MICROSOFT = "password", "microsoft"  # the other methods of sending are the keys of ``RELAYS``
+# the other methods of sending are the keys of ``RELAYS``
+_BY_PASSWORD = "password"
+_BY_MICROSOFT = "microsoft"
 
 
 class AccountTestPanel(Panel):
@@ -312,7 +315,8 @@ class MailAccountButton(QPushButton):
         """Show the currently saved sender address and its status."""
         if self._context.app is None:
             return
-        accounts, mail_sender = self._context.opened.accounts(), self._context.shared(BackgroundMailSender)
+        accounts = self._context.opened.accounts()
+        mail_sender = self._context.shared(BackgroundMailSender)
         address = accounts[0].address if accounts else _("Choose an address to send from")
         problem = mail_sender.bounce_watcher.errors.get(address, "")
         is_blocked = bool(accounts) and mail_sender.halt in (
@@ -322,7 +326,8 @@ class MailAccountButton(QPushButton):
             SendingHaltReason.SERVER,
         )
         if not accounts and (waiting := self._context.opened.mail_accounts.list_all()):
-            address, is_blocked = waiting[0].address, True
+            address = waiting[0].address
+            is_blocked = True
         self.setText(_("{address}: to check", address=address) if is_blocked else address)
         self.setToolTip(problem or _("The address that e-mails are sent from"))
         set_icon(self, "dot", "ok_fill" if accounts and not problem and not is_blocked else "warn_fill")
@@ -382,7 +387,8 @@ class MailAccountDialog(ModalDialog):
         self._fill(account)
 
     def _build_form(self, *, has_password: bool) -> FormWidget:
-        form, missing = FormWidget(), _("This field is required to send e-mails.")
+        form = FormWidget()
+        missing = _("This field is required to send e-mails.")
         form.add_text("address", _("E-mail address"), missing=missing, check=self._check_address)
         methods = [
             (_BY_PASSWORD, _("The password of this mailbox")),
@@ -588,8 +594,10 @@ class MailAccountDialog(ModalDialog):
 
     def _show_fields(self) -> None:
         """Show and require only the fields that the method of sending needs."""
-        method, fields = self._method, self.form.fields
-        by_password, by_microsoft = method == _BY_PASSWORD, method == _BY_MICROSOFT
+        method = self._method
+        fields = self.form.fields
+        by_password = method == _BY_PASSWORD
+        by_microsoft = method == _BY_MICROSOFT
         self._shows_methods = self._shows_methods or not by_password
         is_expanded = self._shows_methods or self._shows_server
         shown = dict.fromkeys(_SERVER_FIELDS, by_password and self._shows_server) | {
@@ -654,7 +662,8 @@ class MailAccountDialog(ModalDialog):
         self._fill(replace(known, name=name or known.name, reply_to=reply_to, incoming=""))
 
     def _detect_provider(self, address: str) -> None:
-        self._lookup_address, self._is_looking_up = address, True
+        self._lookup_address = address
+        self._is_looking_up = True
         act(
             self._context,
             lambda _progress: detect_mail_provider(address),
@@ -666,8 +675,10 @@ class MailAccountDialog(ModalDialog):
     def _on_provider_resolved(self, address: str, provider: MailProvider | None) -> None:
         if address != self._lookup_address:
             return
-        self._provider, self._is_looking_up = provider, False
-        is_test_pending, self._is_test_pending = self._is_test_pending, False
+        self._provider = provider
+        self._is_looking_up = False
+        is_test_pending = self._is_test_pending
+        self._is_test_pending = False
         if (self._method not in RELAYS or self._is_relay_proposed) and not self._is_method_chosen:
             if provider is not None and provider.wants_sign_in:
                 self._propose_method_for_microsoft()
@@ -876,7 +887,9 @@ class MailAccountDialog(ModalDialog):
         self._stop_test()
 
     def _save_account(self) -> None:
-        storage, account, password = self._context.opened.mail_accounts, self._tested_account, self.password.text()
+        storage = self._context.opened.mail_accounts
+        account = self._tested_account
+        password = self.password.text()
         assert account is not None
         if account.client_id:
             password = ""  # one may have been typed for another method

@@ -36,7 +36,8 @@ class AccountSection(SettingsSection):
         clear_layout(self._lines)
         if self.context.app is None:
             return
-        accounts, confirmed = self.app.mail_accounts.list_all(), {saved.address: saved for saved in self.app.accounts()}
+        accounts = self.app.mail_accounts.list_all()
+        confirmed = {saved.address: saved for saved in self.app.accounts()}
         for account in accounts:
             self._lines.addWidget(self._build_account_row(confirmed.get(account.address, account)))
         if not accounts:
@@ -52,7 +53,8 @@ class AccountSection(SettingsSection):
         if not is_confirmed:
             status = _("To use it on this computer, click “Change…” and type its password.")
         if account.client_id and not (is_confirmed and account.has_credentials):
-            is_confirmed, status = False, _("To use it on this computer, click “Change…” and sign in with Microsoft.")
+            is_confirmed = False
+            status = _("To use it on this computer, click “Change…” and sign in with Microsoft.")
         dot = ThemedIcon("dot", "ok_fill" if is_confirmed else "warn_fill")
         labels = column(label(account.address, "medium"), label(status, "small", wrap=True), spacing=0)
         change = button(_("Change…"), on=partial(self._open, account), compact=True)

@@ -25,7 +25,8 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.features.mail.bounces_and_unsubscribes import MailboxScanResult
 
-_AFTER_SENDING_MS, _POLL_INTERVAL_MS = 60_000, 900_000
+_AFTER_SENDING_MS = 60_000
+_POLL_INTERVAL_MS = 900_000
 _MAX_FILE_BYTES = 64 * 1024 * 1024
 
 
@@ -39,7 +40,8 @@ class BounceWatcher(QObject):
 
     def __init__(self, context: UiContext, runner: JobRunner) -> None:
         super().__init__(runner)
-        self._context, self._runner = context, runner
+        self._context = context
+        self._runner = runner
         self._job: Job | None = None
         self._timer = make_debounce_timer(self, _POLL_INTERVAL_MS, self.poll)
         self.errors: Mapping[str, str] = {}

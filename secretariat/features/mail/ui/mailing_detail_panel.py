@@ -70,7 +70,8 @@ MailingPanelData = tuple[MailingRow, tuple[MessageRow, ...], tuple[int, ...]]  #
 
 def _open_uncertain_menu(anchor: QWidget, actions: MailingActions, messages: Sequence[MessageRow]) -> None:
     """Ask whether the uncertain messages of one mailing arrived or should be resent."""
-    menu, ids = PlainMenu(anchor), [message.id for message in messages]
+    menu = PlainMenu(anchor)
+    ids = [message.id for message in messages]
     menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
     again = ngettext("Not received: send it again", "Not received: send them again", len(ids))
     menu.addAction(again, lambda: actions.resend(messages), needs=Permission.COMMON)
@@ -84,7 +85,9 @@ class FailedDeliveryRow(QWidget):
 
     def __init__(self, context: UiContext, actions: MailingActions, message: MessageRow) -> None:
         super().__init__()
-        self._context, self._actions, self.message = context, actions, message
+        self._context = context
+        self._actions = actions
+        self.message = message
         name = ElidedLabel(message.name, "medium")
         is_deferred = message.state in IN_PROGRESS_STATES
         reason = (
@@ -183,7 +186,8 @@ class FailedDeliveryRow(QWidget):
         def perform(correction: Any) -> None:
             save_address_correction(app, correction)
 
-        drafts, name = self._context.drafts, f"address:{self.message.id}"
+        drafts = self._context.drafts
+        name = f"address:{self.message.id}"
         submit_form_command(
             self._context,
             form,
@@ -221,7 +225,8 @@ class FailedDeliveriesSection(SidePanelSection):
         super().__init__()
         self._title = SectionTitle(title)
         self._ready_names = label("", "small", wrap=True)
-        self._context, self._actions = context, actions
+        self._context = context
+        self._actions = actions
         self._messages: tuple[MessageRow, ...] = ()
         self._lines = column(spacing=8)
         self.resend_button = button("", "primary", icon="send", on=self._resend_ready)
@@ -280,7 +285,8 @@ class MailingCountLabel(QWidget):
 
     def __init__(self, tone: str = "") -> None:
         super().__init__()
-        self._number, self._text = label("", "fig", tone=tone), label("", "small")
+        self._number = label("", "fig", tone=tone)
+        self._text = label("", "small")
         self.setLayout(column(self._number, self._text, spacing=0))
 
     def set_count(self, number: int, text: str) -> None:
@@ -295,13 +301,15 @@ class MailingPanel(SidePanel):
 
     def __init__(self, context: UiContext, actions: MailingActions, parent: QWidget | None = None) -> None:
         super().__init__(WIDTH, parent=parent)
-        self._context, self._actions = context, actions
+        self._context = context
+        self._actions = actions
         self._row: MailingRow | None = None
         self._messages: tuple[MessageRow, ...] = ()
         self._listed: tuple[MessageRow, ...] = ()
         self._stale_ids: tuple[int, ...] = ()
         self.search = ""
-        self.family, self.state = Pill(), Pill()
+        self.family = Pill()
+        self.state = Pill()
         self.more = icon_button("more", _("More actions"), on=self._open_more)
         self.set_head(4, self.family, self.state, None, self.more)
         self._build_figures()
@@ -326,12 +334,10 @@ class MailingPanel(SidePanel):
     def _build_figures(self) -> None:
         self.title = label("", "title", wrap=True)
         self.detail = label("", "small", wrap=True)
-        self.delivered, self.posted, self.waiting, self.failed = (
-            MailingCountLabel("ok"),
-            MailingCountLabel(),
-            MailingCountLabel(),
-            MailingCountLabel("bad"),
-        )
+        self.delivered = MailingCountLabel("ok")
+        self.posted = MailingCountLabel()
+        self.waiting = MailingCountLabel()
+        self.failed = MailingCountLabel("bad")
         self.bar = StackBar(thickness=8)
         part = Panel("surface", margins=(16, 4, 16, 12), spacing=10)
         part.add(
@@ -342,8 +348,10 @@ class MailingPanel(SidePanel):
         self.add_section(part, rule=False)
 
     def _build_letters(self) -> None:
-        self._printed, self._drafted = label("", "medium"), label("", "medium")
-        self.posted_all, self.sent_all = MarkSentButton(_("Mark as posted")), MarkSentButton(_("Mark all as sent"))
+        self._printed = label("", "medium")
+        self._drafted = label("", "medium")
+        self.posted_all = MarkSentButton(_("Mark as posted"))
+        self.sent_all = MarkSentButton(_("Mark all as sent"))
         self.print_all = button(_("Print…"), "link", on=self._print_letters, compact=True)
         self.moved = label("", "small", tone="warn", wrap=True)
         self.stale_warning = label("", "small", tone="warn", wrap=True)
@@ -428,7 +436,8 @@ class MailingPanel(SidePanel):
             figure.set_count(number, text)
         parts = [BarPart(value=number, token=token, text=text) for _f, number, token, text in figures if number]
         self.bar.set_parts(parts, sentence=", ".join(f"{part.value:.0f} {part.text}" for part in parts))
-        printed, drafted = mailing.letters.get(MessageState.PRINTED, 0), mailing.emails.get(MessageState.DRAFTED, 0)
+        printed = mailing.letters.get(MessageState.PRINTED, 0)
+        drafted = mailing.emails.get(MessageState.DRAFTED, 0)
         self._printed.setText(ngettext("{count} letter to post", "{count} letters to post", printed))
         self._drafted.setText(ngettext("{count} draft to send", "{count} drafts to send", drafted))
         moved = [message.name for message in self._messages if mailing_text.has_outdated_address(message)]
@@ -547,7 +556,8 @@ class MailingPanel(SidePanel):
 
     def fill_menu(self, menu: PlainMenu, mailing: MailingRow) -> None:
         """Add to a menu the actions available for a mailing in its current state."""
-        topic, actions = mailing_text.find_topic(mailing, self._context.features), self._actions
+        topic = mailing_text.find_topic(mailing, self._context.features)
+        actions = self._actions
         if topic is not None and (route := topic.find_route(mailing)) is not None:
             menu.addAction(_(topic.link_label), lambda: self._context.go_to(route))
         menu.addAction(_("All recipients…"), lambda: open_mailing_recipients(self, self._context, mailing))

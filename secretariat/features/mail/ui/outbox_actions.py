@@ -54,7 +54,8 @@ class MailingActions(QObject):
 
     def __init__(self, context: UiContext, page: QWidget) -> None:
         super().__init__(page)
-        self._context, self._page = context, page
+        self._context = context
+        self._page = page
 
     def _run(self, work: Callable[[Application], Any]) -> Job:
         app = self._context.opened
@@ -102,7 +103,8 @@ class MailingActions(QObject):
             if ids := [row.id for row in app.outbox.messages(mailing_id) if row.state is MessageState.LATER]:
                 app.outbox.resend(ids, held_s=0)
 
-        app, mail_sender = self._context.opened, self._context.shared(BackgroundMailSender)
+        app = self._context.opened
+        mail_sender = self._context.shared(BackgroundMailSender)
         act(
             self._context,
             lambda _progress: make_due(app),
@@ -227,7 +229,8 @@ class MarkSentDialog(ModalDialog):
             _("Untick those that are not sent or posted yet."),
             size=_MARK_SENT_SIZE,
         )
-        self._context, self._mailing_id = context, mailing_id
+        self._context = context
+        self._mailing_id = mailing_id
         self.day = DateEdit(DateTense.PAST, context.today(), today=context.today)
         self.search = SearchField(_("Name"), widths=(200, 280))
         self.model = RowTableModel(
@@ -263,7 +266,8 @@ class MarkSentDialog(ModalDialog):
             self._date_row.set_state("error", str(error))
             self.day.setFocus()
             return
-        app, message_ids = self._context.opened, [message.id for message in self.table.selected_rows()]
+        app = self._context.opened
+        message_ids = [message.id for message in self.table.selected_rows()]
         act(
             self._context,
             lambda _progress: app.outbox.mark_sent(self._mailing_id, on=day, message_ids=message_ids),
@@ -352,7 +356,8 @@ class ReturnedLetterDialog(ModalDialog, ScanHandler):
         letter: MessageRow | None = self.table.current_row()
         if letter is None:
             return
-        app, reason = self._context.opened, ReturnReason(self.reason.current())
+        app = self._context.opened
+        reason = ReturnReason(self.reason.current())
 
         def on_done(_none: object) -> None:
             self.status_label.setText(

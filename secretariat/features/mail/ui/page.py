@@ -38,7 +38,8 @@ from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
-_DEBOUNCE_MS, _MIN_LIST_HEIGHT = 150, 64
+_DEBOUNCE_MS = 150
+_MIN_LIST_HEIGHT = 64
 _FILTERS = {
     "all": lambda _row: True,
     "redo": lambda row: row.count(NEEDS_REVIEW_STATES) > 0,
@@ -120,7 +121,8 @@ class MailPage(Page):
         self.panel.closed.connect(self.split.hide_panel)
         restrict(Permission.COMMON, self.account)
         self.account.clicked.connect(self._open_account)
-        card, actions = self.card, self.record_actions
+        card = self.card
+        actions = self.record_actions
         card.pause_requested.connect(actions.pause)
         card.resume_requested.connect(actions.resume)
         card.release_requested.connect(actions.release)
@@ -185,7 +187,8 @@ class MailPage(Page):
         self.chips.set_counts({key: sum(map(test, rows)) for key, test in _FILTERS.items()})
         for key in ("redo", "send", "post"):
             self.chips.chip(key).setVisible(any(map(_FILTERS[key], rows)) or self.chips.current() == key)
-        mailing_id, self._pending_mailing_id = self._pending_mailing_id, None
+        mailing_id = self._pending_mailing_id
+        self._pending_mailing_id = None
         if mailing_id is not None:
             self._open(mailing_id)
         elif self.split.is_panel_shown and (not rows or (self.search.text() and self.table.current_row() is None)):
@@ -201,7 +204,8 @@ class MailPage(Page):
         self._lists.setCurrentIndex(1 if is_empty else 0)
         if not is_empty:
             return
-        text, is_filtered = self.search.text().strip(), self.chips.current() != "all"
+        text = self.search.text().strip()
+        is_filtered = self.chips.current() != "all"
         if text:
             self.empty.set_texts(_("No mailing matches “{text}”", text=text))
         else:

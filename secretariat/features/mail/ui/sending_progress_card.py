@@ -75,7 +75,8 @@ class SendingProgressCard(CardPanel):
 
     def __init__(self, mail_sender: BackgroundMailSender, workstation: str, parent: QWidget | None = None) -> None:
         super().__init__(margins=(16, 12, 16, 12), spacing=10, parent=parent)
-        self._mail_sender, self._workstation = mail_sender, workstation
+        self._mail_sender = mail_sender
+        self._workstation = workstation
         self._row: MailingRow | None = None
         self.title = label("", "sub")
         self.pill = Pill()
@@ -184,7 +185,8 @@ class SendingProgressCard(CardPanel):
         text = ngettext("{count} e-mail sent of {total}", "{count} e-mails sent of {total}", done, total=total)
         self.bar.set_parts([BarPart(value=done, token="info_fill", text=text)], total=total, sentence=text)
         self.done.setText(text)
-        waiting, refused = mailing.count(mailing_text.OUTGOING_STATES), mailing.emails.get(MessageState.REFUSED, 0)
+        waiting = mailing.count(mailing_text.OUTGOING_STATES)
+        refused = mailing.emails.get(MessageState.REFUSED, 0)
         details = [ngettext("{count} e-mail refused", "{count} e-mails refused", refused)] if refused else []
         if not is_mine or (mailing.hold is HoldReason.ELSEWHERE and mailing.seat != self._workstation):
             details.append(_("from the computer of {name}", name=mailing.created_by))
@@ -198,11 +200,14 @@ class SendingProgressCard(CardPanel):
 
     def _update_problem_strip(self, mailing: MailingRow, is_mine: bool) -> None:
         """Show what blocks sending and how to fix it, or that sending resumed without duplicates."""
-        mail_sender, uncertain = self._mail_sender, mailing.emails.get(MessageState.UNCERTAIN, 0)
+        mail_sender = self._mail_sender
+        uncertain = mailing.emails.get(MessageState.UNCERTAIN, 0)
         waiting = mailing.count(IN_PROGRESS_STATES) if is_mine else 0
-        halt, name = mail_sender.halt if waiting else None, mail_sender.halt_detail
+        halt = mail_sender.halt if waiting else None
+        name = mail_sender.halt_detail
         count = ngettext("{count} e-mail is waiting.", "{count} e-mails are waiting.", waiting)
-        verb, can_retry = "", False
+        verb = ""
+        can_retry = False
         if mailing.hold is not None:
             today = mail_sender.to_local_time(mail_sender.now()).date()
             self.strip.set_result("warn", _(mailing.hold.label), mailing.hold.format_risk(today))
@@ -246,16 +251,21 @@ class SendingProgressCard(CardPanel):
 
     def _show_wait(self, halt: SendingHaltReason | None, count: str) -> None:
         """Say why e-mails wait and until when, and only then quote the server."""
-        until, reply = self._mail_sender.until, self._mail_sender.halt_detail
+        until = self._mail_sender.until
+        reply = self._mail_sender.halt_detail
         advice = _("Leave the program open: it tries again by itself.")
         if halt is SendingHaltReason.LIMIT:
             text = _("Your mail service limits the number of e-mails sent")
         elif halt is SendingHaltReason.SERVER:
             text = _("Your mail service refuses to send for now")
         elif halt is SendingHaltReason.NETWORK:
-            text, until, reply = _("Check your Internet connection"), None, ""
+            text = _("Check your Internet connection")
+            until = None
+            reply = ""
         else:  # the side panel gives each recipient's time and reply
-            text, until, reply = _("Sending is postponed"), None, ""
+            text = _("Sending is postponed")
+            until = None
+            reply = ""
         if until is not None:
             advice = _("Leave the program open: it tries again {at}.", at=self._format_time(until))
         self.strip.set_result("warn", text, f"{count} {advice}\n{reply}".strip())

@@ -151,10 +151,8 @@ def _serialize_resolution(row: ResolutionRow) -> dict[str, Any]:
 
 def print_resolution_ballots(context: CommandContext, arguments: Any) -> None:
     """Write the paper ballots for a meeting's resolutions as a PDF."""
-    target, meeting_id = (
-        check_document_path(arguments.target, ending=".pdf"),
-        context.app.meetings.find(arguments.reference),
-    )
+    target = check_document_path(arguments.target, ending=".pdf")
+    meeting_id = context.app.meetings.find(arguments.reference)
     pages = context.app.minutes.print_resolution_ballots(meeting_id, target, arguments.resolutions, ConsoleProgress())
     echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
 
@@ -196,9 +194,7 @@ def set_election_method(context: CommandContext, arguments: Any) -> None:
 
 def print_election_ballots(context: CommandContext, arguments: Any) -> None:
     """Write the paper ballots for an election as a PDF."""
-    target, row = (
-        check_document_path(arguments.target, ending=".pdf"),
-        _get_by_number(_load_elections(context, arguments), arguments.number),
-    )
+    target = check_document_path(arguments.target, ending=".pdf")
+    row = _get_by_number(_load_elections(context, arguments), arguments.number)
     pages = context.app.minutes.print_ballots(row.id, target, ConsoleProgress())
     echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))

@@ -149,7 +149,8 @@ def _list_quarterly_dates(demo: DemoContext) -> list[date]:
     """List the dates of the older board meetings, which only a full demonstration has."""
     if not demo.is_full:
         return []
-    profile, since = demo.profile, compute_report_year(demo.today) - 1
+    profile = demo.profile
+    since = compute_report_year(demo.today) - 1
     before = compute_board_dates(profile, demo.today)[0]
     months = (date(year, month, 6) for year in range(since, before.year + 1) for month in (2, 4, 9, 12))
     return [_find_board_date(profile, day) for day in months if day < before - timedelta(days=21)]

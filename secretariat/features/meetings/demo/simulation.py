@@ -80,7 +80,10 @@ _OBJECTIVES_NOTE = (
     "Le rapport moral soumet au vote trois objectifs\u00a0: faire travailler les adhérents ensemble, aider les"
     " entreprises à grandir et à recruter, rendre la filière plus sobre."
 )
-_ROOM, _REMOTE, _PROXIES, _EXCUSED = 48, 12, 8, 9
+_ROOM = 48
+_REMOTE = 12
+_PROXIES = 8
+_EXCUSED = 9
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -117,7 +120,8 @@ class LiveMeetingSimulator:
         voting = self.app.voting
         voting.open_vote(resolution_id, at)
         votes = votes or voting.vote_detail(resolution_id).votes_present
-        against, abstentions = min(against, votes // 4), min(abstentions, votes // 4)
+        against = min(against, votes // 4)
+        abstentions = min(abstentions, votes // 4)
         tally = VoteTally(for_count=votes - against - abstentions, against_count=against, abstention_count=abstentions)
         voting.record_counts(RecordCounts(resolution_id=resolution_id, counts=(GroupTally(tally=tally),)))
         voting.proclaim(resolution_id, at + timedelta(minutes=1))
@@ -138,7 +142,8 @@ class LiveMeetingSimulator:
 
 def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard, convened_on: date) -> None:
     """Simulate an assembly: about sixty check-ins, proxies, departures, resolutions and a two-round election."""
-    app, meeting_id = meeting.app, meeting.meeting_id
+    app = meeting.app
+    meeting_id = meeting.meeting_id
     chair = board.people[0]
     election_id, candidates = _prepare_election(meeting, board, convened_on)
     resolutions = app.voting.create_resolutions_from_agenda(meeting_id)
@@ -148,11 +153,10 @@ def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: Demo
     if chair.organisation_id in voters:
         voters.remove(chair.organisation_id)
         voters.insert(0, chair.organisation_id)
-    in_room_ids, remote_count = voters[: min(_ROOM, len(voters) // 2)], min(_REMOTE, len(voters) // 10)
-    remote_ids, rest = (
-        voters[len(in_room_ids) : len(in_room_ids) + remote_count],
-        voters[len(in_room_ids) + remote_count :],
-    )
+    in_room_ids = voters[: min(_ROOM, len(voters) // 2)]
+    remote_count = min(_REMOTE, len(voters) // 10)
+    remote_ids = voters[len(in_room_ids) : len(in_room_ids) + remote_count]
+    rest = voters[len(in_room_ids) + remote_count :]
     givers = rest[: min(_PROXIES, len(rest) // 3)]
     for rank, giver in enumerate(givers):
         app.proxies.record(
@@ -192,8 +196,10 @@ def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: Demo
         at = meeting.time_at(18, 50) + timedelta(minutes=7 * rank)
         votes = meeting.vote(resolution_id, at, against, abstentions, votes)
         if rank in (2, 4):
-            hour, votes = at + timedelta(minutes=4), 0
-            leaver, holder = in_room_ids[-3 - rank], in_room_ids[-4 - rank] if rank == 4 else None
+            hour = at + timedelta(minutes=4)
+            votes = 0
+            leaver = in_room_ids[-3 - rank]
+            holder = in_room_ids[-4 - rank] if rank == 4 else None
             app.live_meeting.check_out(
                 MeetingCheckOut(meeting_id=meeting_id, party_id=leaver, holder_id=holder, at=hour)
             )
@@ -207,7 +213,8 @@ def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: Demo
 
 def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard, rank: int) -> None:
     """Simulate a board meeting with a few absences, a proxy, votes and two decisions to follow up."""
-    app, meeting_id = meeting.app, meeting.meeting_id
+    app = meeting.app
+    meeting_id = meeting.meeting_id
     resolutions = app.voting.create_resolutions_from_agenda(meeting_id)
     app.meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=10))
     member_ids = [entry.party_id for entry in app.meetings.roll(meeting_id).entries]
@@ -256,7 +263,9 @@ def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board:
 
 def simulate_older_assembly(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard) -> None:
     """Simulate a short assembly with just over a third of the voters and a few resolutions."""
-    app, meeting_id, chair = meeting.app, meeting.meeting_id, board.people[0].name
+    app = meeting.app
+    meeting_id = meeting.meeting_id
+    chair = board.people[0].name
     for title in FORMER_AGENDA:
         text = get_standard_resolution_text(guess_subject(title), MeetingKind.ORDINARY)
         app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title=title, details=text))
@@ -277,7 +286,9 @@ def simulate_older_assembly(meeting: LiveMeetingSimulator, random: Random, board
 
 def record_older_board_meeting(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard) -> None:
     """Record a board meeting's attendance and brief minutes, without any vote."""
-    meetings, meeting_id, chair = meeting.app.meetings, meeting.meeting_id, board.people[0]
+    meetings = meeting.app.meetings
+    meeting_id = meeting.meeting_id
+    chair = board.people[0]
     meetings.convene(meeting_id, on=meeting.held_on - timedelta(days=10))
     others = [entry.party_id for entry in meetings.roll(meeting_id).entries if entry.party_id != chair.person_id]
     meeting.check_in((chair.person_id, *random.sample(others, k=random.randint(9, 12))), meeting.time_at(11, 52))

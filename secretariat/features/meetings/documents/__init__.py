@@ -163,7 +163,8 @@ class ConvocationBuilder:
         self._letter = compile_template(template, texts[template.name])
         self._proxy = compile_template(PROXY, texts["proxy"])
         self._allows_proxies = draft.meeting.kind in ASSEMBLIES and draft.meeting.statutes.proxies_allowed
-        self._is_erratum, self._by_email = options.is_erratum, options.by_email
+        self._is_erratum = options.is_erratum
+        self._by_email = options.by_email
         # An e-mail has the proxy form as an attachment.
         self._has_codes = self._allows_proxies and not options.by_email
         self._common = build_common_values(draft, options, allows_proxies=self._allows_proxies)
@@ -172,7 +173,8 @@ class ConvocationBuilder:
     @cached_property
     def shared_content(self) -> Convocation:
         """Return the content common to all convocations of the meeting."""
-        draft, meeting = self.draft, self.draft.meeting
+        draft = self.draft
+        meeting = self.draft.meeting
         neutral = {**self._common, **build_member_values(_BLANK_RECIPIENT)}
         is_assembly = meeting.kind in ASSEMBLIES
         rank = _("On first convocation") if meeting.rank == 1 else _("On second convocation")
@@ -218,7 +220,8 @@ class ConvocationBuilder:
         if not self._allows_proxies or meeting.statutes.guardian_votes:
             return content
         neutral |= {"allows_proxies": False, "max_proxies": "", "blank_rule": ""}
-        notices, participation = self._letter.render_part("notices", neutral), self._build_participation(neutral)
+        notices = self._letter.render_part("notices", neutral)
+        participation = self._build_participation(neutral)
         return replace(content, without_proxy=replace(content, notices=notices, participation=participation))
 
     def build_letter(self, row: RecipientRow, *notes: str) -> ConvocationRecipient:
@@ -284,7 +287,8 @@ class ConvocationBuilder:
 
     def build_receipt_list(self, rows: Sequence[RecipientRow]) -> AttendanceSheetContent:
         """Build the list signed by the recipients of hand-delivered convocations (AG-9)."""
-        draft, meeting = self.draft, self.draft.meeting
+        draft = self.draft
+        meeting = self.draft.meeting
         return AttendanceSheetContent(
             letterhead=build_letterhead(draft.association, draft.logo),
             title=_("Hand delivery of the convocation {to_meeting}", to_meeting=_(TO_MEETING[meeting.kind])),
@@ -300,7 +304,8 @@ class ConvocationBuilder:
 
     def _build_participation(self, values: Mapping[str, Any]) -> ReplyPageContent:
         meeting = self.draft.meeting
-        due, allows_proxies = values["proxies_due"], values["allows_proxies"]
+        due = values["proxies_due"]
+        allows_proxies = values["allows_proxies"]
         ways: list[ParticipationOption] = []
         if meeting.place:
             town = ", ".join(part for part in (meeting.street, meeting.city) if part)
@@ -361,7 +366,9 @@ def build_common_values(
     draft: ConvocationDraft, options: ConvocationOptions, *, allows_proxies: bool
 ) -> dict[str, Any]:
     """Return the convocation merge field values that are the same for every member."""
-    meeting, association, quorum = draft.meeting, draft.association, draft.quorum
+    meeting = draft.meeting
+    association = draft.association
+    quorum = draft.quorum
     statutes = meeting.statutes
     proxies = statutes.max_proxies if allows_proxies else None
     forbids_proxies = not statutes.proxies_allowed

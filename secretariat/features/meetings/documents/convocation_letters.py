@@ -85,7 +85,8 @@ class CancellationLetters(LetterCorrespondence):
         return build_meeting_values(self.detail)
 
 
-_CONVOCATION_KEY, _CALENDAR_KEY = "convocation", "date"
+_CONVOCATION_KEY = "convocation"
+_CALENDAR_KEY = "date"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -154,7 +155,8 @@ class ConvocationLetters(Correspondence):
 
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
         """Build one convocation; the e-mail version gets its own subject and any video link."""
-        letters, meeting = self._get_builder(by_email=by_email), self.draft.meeting
+        letters = self._get_builder(by_email=by_email)
+        meeting = self.draft.meeting
         shared = letters.shared_content
         row = self._address_row(addressee)
         letter = build_convocation_letter(shared, letters.build_letter(row))
@@ -206,7 +208,8 @@ class ConvocationLetters(Correspondence):
         """
         from secretariat.pdf.merge_and_sanitize import is_pdf, write_with_enclosures
 
-        letters, on_recto = self._get_builder(by_email=False), self.draft.association.letters_on_recto
+        letters = self._get_builder(by_email=False)
+        on_recto = self.draft.association.letters_on_recto
         by_id = {addressee.party_id: addressee for addressee in addressees}
         by_hand = {addressee.party_id: addressee.channel is Channel.HAND for addressee in addressees}
         mentions = {addressee.party_id: addressee.delivery_mention for addressee in addressees}
@@ -220,7 +223,8 @@ class ConvocationLetters(Correspondence):
         attachments = [
             (titles.get(key, key), file.content) for key, file in files.items() if key in keys and is_pdf(file.content)
         ]
-        recipients, attachments_per_letter = [], []
+        recipients = []
+        attachments_per_letter = []
         for rank, envelope in enumerate((*group_by_envelope(posted), *registered, *group_by_envelope(handed)), start=1):
             group = [by_id[row.id] for row in envelope]
             group = group if envelope[0].family is None else self.address_envelope(group)
@@ -277,7 +281,8 @@ def build_convocation_letters(
 
     ``documents`` maps the ids of the meeting documents to their files.
     """
-    meeting, association = draft.meeting, draft.association
+    meeting = draft.meeting
+    association = draft.association
     to_meeting = _(TO_MEETING[meeting.kind])
     entry = build_meeting_calendar_event(meeting, [item.title for item in meeting.agenda], association.card_key, now)
     date_name = safe_file_name(f"{meeting.title}, {format_date(meeting.held_on)}")

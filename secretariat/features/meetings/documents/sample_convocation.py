@@ -22,7 +22,8 @@ from secretariat.features.meetings.rules import (
 )
 from secretariat.features.members.rules import Channel
 
-_TODAY, _DAY = date(2027, 5, 31), date(2027, 6, 17)
+_TODAY = date(2027, 5, 31)
+_DAY = date(2027, 6, 17)
 _STATUTES = Statutes(
     quorum=Fraction(1, 4),
     second_gap_days=15,

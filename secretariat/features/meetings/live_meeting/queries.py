@@ -84,7 +84,8 @@ def load_live_meeting_detail(
     statutes = meeting_queries.load_meeting_statutes(session, meeting)
     roll = rolls.load_roll_detail(session, meeting, statutes, today)
     electors = build_electors(roll)
-    movements, is_opened = load_movement_rows(session, meeting.id, electors), live_meeting and live_meeting.opened_at
+    movements = load_movement_rows(session, meeting.id, electors)
+    is_opened = live_meeting and live_meeting.opened_at
     return LiveMeetingDetail(
         meeting=meeting_queries.load_meeting_detail(session, meeting, today),
         version=live_meeting.version if live_meeting else None,
@@ -135,7 +136,8 @@ def _load_premarked_attendees(
 
 def load_meeting_code_reader(session: Session, meeting: Meeting, today: date) -> ScannedCodeVerifier:
     """Build the reader of membership cards and proxy forms, including forms for the first call."""
-    references, first = [meeting.reference], meeting.first_meeting_id
+    references = [meeting.reference]
+    first = meeting.first_meeting_id
     while first is not None:
         earlier = session.get_one(Meeting, first)
         references.append(earlier.reference)

@@ -153,7 +153,9 @@ def count_quorum(
 
     on_video = {party_id for party_id, mode in present.items() if mode is ParticipationMode.REMOTE}
     givers = holders.keys() - advance
-    room, remote, in_advance = weigh(present.keys() - on_video), weigh(on_video), weigh(advance)
+    room = weigh(present.keys() - on_video)
+    remote = weigh(on_video)
+    in_advance = weigh(advance)
     held_on_video = 0 if figures.counts_proxies_apart else weigh(id_ for id_ in givers if holders[id_] in on_video)
     held_in_room = weigh(givers) - held_on_video
     certain = room + in_advance + (held_in_room if figures.counts_represented else 0)

@@ -117,11 +117,13 @@ def find_first_broken_link(
 
 
 def _find_chain_break(chain: Iterable[ChainLink]) -> BrokenLink | None:
-    previous, previous_pdf = "", ""
+    previous = ""
+    previous_pdf = ""
     for link in chain:
         if (message := _find_flaw(link, previous, previous_pdf)) is not None:
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
-        previous, previous_pdf = link.fingerprint, link.pdf_digest
+        previous = link.fingerprint
+        previous_pdf = link.pdf_digest
     return None
 
 
@@ -221,7 +223,9 @@ def parse_article_numbers(text: str) -> tuple[str, ...]:
 
     Example: « les articles 9 et 12 bis » gives « 9 » and « 12 bis ».
     """
-    normalized, numbers, offset = " ".join(normalize(text).split()), list[str](), 0
+    normalized = " ".join(normalize(text).split())
+    numbers = list[str]()
+    offset = 0
     while (match := _ARTICLES.search(normalized, offset)) is not None:
         if not _OF_ANOTHER_TEXT.match(match[2]):
             numbers += ["1" if number == "1er" else number for number in re.findall(_NUMBER, match[1])]

@@ -81,7 +81,8 @@ class _ConvocationWriter:
     """Write a meeting's letters, each followed by its reply page."""
 
     def __init__(self, pdf: PdfWriter, convocation: Convocation) -> None:
-        self._pdf, self._convocation = pdf, convocation
+        self._pdf = pdf
+        self._convocation = convocation
         self._letters = LetterPageWriter(pdf, convocation.letterhead)
         self._proxy = ProxyPages(pdf, convocation.letterhead, convocation.participation, convocation.title)
 

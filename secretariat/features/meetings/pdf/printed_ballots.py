@@ -64,7 +64,8 @@ def write_ballots_pdf(
     if not ballots:
         raise NothingToPrintError
     columns, rows = max((_choose_grid(ballot) for ballot in set(ballots)), key=lambda grid: _GRIDS.index(grid))
-    wide, high = PAGE_WIDTH / columns, PAGE_HEIGHT / rows
+    wide = PAGE_WIDTH / columns
+    high = PAGE_HEIGHT / rows
     with create_pdf(target, title=title, author=author, invariant=invariant) as document:
         per_page = columns * rows
         for start in range(0, len(ballots), per_page):
@@ -104,7 +105,8 @@ def _draw_cut_lines(ink: PdfCanvas, columns: int, rows: int) -> None:
 
 
 def _draw_ballot(ink: PdfCanvas, ballot: PrintedBallot, x: float, y: float, wide: float, high: float) -> None:
-    left, inner_width = x + _PADDING, wide - 2 * _PADDING
+    left = x + _PADDING
+    inner_width = wide - 2 * _PADDING
     top = y + _PADDING
     heading = fit_lines(ballot.heading, Face.REGULAR, 8.0, 6.0, inner_width, 1)
     ink.tag(PARAGRAPH)
@@ -138,7 +140,8 @@ def _draw_names(
     column_wide = inner_width / across
     for index, choice in enumerate(ballot.choices):
         column, row = divmod(index, lines)
-        box_left, box_top = left + column * column_wide, top + row * step
+        box_left = left + column * column_wide
+        box_top = top + row * step
         side = min(_BOX, step - 0.6)
         ink.draw_rect(box_left, box_top, side, side, stroke=INK, weight=0.8)
         text = fit_lines(choice, Face.REGULAR, min(10.0, step * 1.6), 6.0, column_wide - side - 5.0, 1)
@@ -157,7 +160,8 @@ def _compute_text_width(ballot: PrintedBallot, inner_width: float) -> float:
 
 def _measure_height(ballot: PrintedBallot, inner_width: float, scale: float) -> float:
     """Return the height in mm of the lead and choices at ``scale`` times their normal size."""
-    size, below = _TEXT_SIZE * scale, len(ballot.answers) > _MAX_INLINE_ANSWERS
+    size = _TEXT_SIZE * scale
+    below = len(ballot.answers) > _MAX_INLINE_ANSWERS
     lead = len(break_lines(ballot.lead, size, inner_width, Face.REGULAR)) + 1 if ballot.lead else 0
     lines = sum(
         len(break_lines(choice, size, _compute_text_width(ballot, inner_width), Face.REGULAR))
@@ -173,7 +177,9 @@ def _draw_texts(
     scale = 1.0
     while _measure_height(ballot, inner_width, scale) > bottom - top:
         scale *= 0.95
-    size, pitch, side = _TEXT_SIZE * scale, _LINE * scale, _BOX * scale
+    size = _TEXT_SIZE * scale
+    pitch = _LINE * scale
+    side = _BOX * scale
 
     def write(text: str, x: float, y: float, wide: float) -> float:
         for line in break_lines(text, size, wide, Face.REGULAR):
@@ -184,7 +190,8 @@ def _draw_texts(
     if ballot.lead:
         ink.tag(PARAGRAPH)
         top = write(ballot.lead, left, top, inner_width) + pitch
-    wide, is_below = _compute_text_width(ballot, inner_width), len(ballot.answers) > _MAX_INLINE_ANSWERS
+    wide = _compute_text_width(ballot, inner_width)
+    is_below = len(ballot.answers) > _MAX_INLINE_ANSWERS
     answer_width = inner_width / len(ballot.answers) if is_below else _ANSWER_WIDTH
     for index, choice in enumerate(ballot.choices):
         if not ballot.answers:

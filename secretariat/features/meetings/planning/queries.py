@@ -34,7 +34,8 @@ def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> Meetin
     election_rows = session.execute(
         select(Election.id, Election.agenda_item_id).where(Election.meeting_id == meeting.id)
     ).all()
-    elections, items_with_election = [row.id for row in election_rows], {row.agenda_item_id for row in election_rows}
+    elections = [row.id for row in election_rows]
+    items_with_election = {row.agenda_item_id for row in election_rows}
     resolutions = session.scalars(select(Resolution).where(Resolution.meeting_id == meeting.id))
     items_with_text = {resolution.agenda_item_id for resolution in resolutions if resolution.text}
     unprepared = [

@@ -147,10 +147,8 @@ def load_announced_item_ids(session: Session, meeting: Meeting) -> frozenset[int
     items = load_agenda_records(session, meeting.id)
     if not any(item.is_late for item in items):
         return frozenset()
-    statutes, territory = (
-        load_meeting_statutes(session, meeting),
-        association_queries.load_association_detail(session).territory,
-    )
+    statutes = load_meeting_statutes(session, meeting)
+    territory = association_queries.load_association_detail(session).territory
     last_on = compute_convocation_deadline(meeting.held_on, statutes, territory, meeting.held_on).adding_until
     added = load_item_announcements(session, meeting, items, last_on)
     return frozenset(item_id for item_id, announcement in added.items() if not announcement.is_late)

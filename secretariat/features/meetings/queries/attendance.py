@@ -89,7 +89,8 @@ def _build_roll_row(entry: RollEntry, attendance: Attendance | None, is_assembly
     person = attendee or entry.representative  # Name the alternate who came, not the expected representative.
     name, detail = (person, entry.name) if is_assembly and person else (entry.name, entry.representative)
     if (note := find_guardian_note(entry.reasons)) is not None:
-        name, detail = entry.name, format_reasons((note,))
+        name = entry.name
+        detail = format_reasons((note,))
     return copy_fields(
         MeetingAttendanceRow,
         entry,

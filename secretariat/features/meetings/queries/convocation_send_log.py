@@ -33,7 +33,8 @@ def select_current_convocations(meeting_id: int | None, *columns: Any) -> Select
 
 @cache_statement
 def _is_current() -> ColumnElement[bool]:
-    later, later_mailing = alias(Message, "later"), alias(Mailing, "its")
+    later = alias(Message, "later")
+    later_mailing = alias(Mailing, "its")
     is_followed = exists().where(
         later.party_id == Message.party_id,
         later.id > Message.id,

@@ -369,7 +369,8 @@ def compute_quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> Quo
         and not any(message in _NO_RIGHT for message, _values in entry.reasons)
     ]
     base = votes if statutes.quorum_base is QuorumBase.VOTES else len(voters) + len(non_voter_ids)
-    fraction, threshold = statutes.quorum, None
+    fraction = statutes.quorum
+    threshold = None
     if fraction is not None:
         share = compute_quorum_threshold(base, fraction, statutes.quorum_is_strict)
         threshold = clamp_quorum(share, base, statutes.quorum_floor, statutes.quorum_cap, statutes.quorum_floor_halved)
@@ -426,7 +427,8 @@ def compute_convocation_deadline(
     held_on: date, statutes: Statutes, territory: Territory, today: date
 ) -> ConvocationDeadline:
     """Compute the last date for sending convocations. Missing it warns but never blocks."""
-    days, is_advised = statutes.compute_notice_days(held_on), not statutes.specifies("notice_days")
+    days = statutes.compute_notice_days(held_on)
+    is_advised = not statutes.specifies("notice_days")
     deadline = compute_sending_deadline(held_on, days, statutes.notice_mode, territory)
     added_on = held_on - timedelta(days=statutes.agenda_days) if statutes.agenda_days else deadline.rolled
     return ConvocationDeadline(

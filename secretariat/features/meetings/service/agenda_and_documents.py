@@ -104,7 +104,8 @@ class AgendaActions(MeetingsServiceBase):
                 document.digest = store_attachment(
                     unit.session, command.content, file_name=command.file_name, media_type=command.media_type
                 )
-                document.file_name, document.state = command.file_name, DocumentState.ATTACHED
+                document.file_name = command.file_name
+                document.state = DocumentState.ATTACHED
             return unit.add(document).id
 
     def remove_document(self, document_id: int, version: int | None = None) -> None:
@@ -210,8 +211,11 @@ def _check_text_not_voted(session: Session, item: MeetingAgendaItem) -> None:
 def insert_agenda_item(unit: WriteUnit, meeting: Meeting, item: MeetingAgendaItem) -> None:
     """Insert an item created by another feature at its default position on an upcoming agenda."""
     items = queries.load_agenda_records(unit.session, meeting.id)
-    item.meeting_id, item.part, item.subject = meeting.id, AssemblyPart.ORDINARY, AgendaSubject.OTHER
-    item.is_late, index = meeting.state is not MeetingState.DRAFT, _find_default_index(items, item)
+    item.meeting_id = meeting.id
+    item.part = AssemblyPart.ORDINARY
+    item.subject = AgendaSubject.OTHER
+    item.is_late = meeting.state is not MeetingState.DRAFT
+    index = _find_default_index(items, item)
     renumber_agenda_items([*items[:index], item, *items[index:]])
     unit.add(item)
 

@@ -152,7 +152,8 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
     def _build_cancellation_letters(self, unit: ReadUnit, meeting: Meeting) -> CancellationLetters:
         from secretariat.features.meetings.documents.convocation_letters import CancellationLetters
 
-        session, detail = unit.session, self._load_detail(unit, meeting.id)
+        session = unit.session
+        detail = self._load_detail(unit, meeting.id)
         rows = load_convocation_recipients(
             session, meeting, self._load_roll(unit, meeting), today=detail.today, with_candidates=True
         )
@@ -214,7 +215,9 @@ def withdraw_convocations(unit: WriteUnit, meeting: Meeting, states: Collection[
         select_current_convocations(meeting.id, Message).where(Message.state.in_(states)).with_for_update(of=Message)
     )
     for message in unit.session.scalars(query).all():
-        message.state, message.state_at, message.reply = MessageState.WITHDRAWN, unit.now, StaleReason.MEETING
+        message.state = MessageState.WITHDRAWN
+        message.state_at = unit.now
+        message.reply = StaleReason.MEETING
 
 
 def on_convocations_sent(unit: WriteUnit, mailing: Mailing) -> None:
@@ -242,7 +245,8 @@ def mark_convened(unit: WriteUnit, meeting: Meeting, on: date, *, issued_at: dat
         if item.id in created_at and created_at[item.id] > issued_at:
             item.is_late = True
     meeting.statutes = build_statutes_snapshot(unit.session, meeting)
-    meeting.state, meeting.convened_on = MeetingState.CONVENED, on
+    meeting.state = MeetingState.CONVENED
+    meeting.convened_on = on
 
 
 class LazyGapsText:

@@ -35,13 +35,16 @@ def build_short_minutes_document(
     page: ShortMinutesPage, association: AssociationDetail, logo: bytes | None, signed_on: date | None = None
 ) -> MinutesContent:
     """Build the printable minutes: a draft, unless they are finished or being signed on ``signed_on``."""
-    content, earlier = page.content, page.versions
+    content = page.content
+    earlier = page.versions
     if page.is_finished:
-        signed_on, earlier = earlier[-1].signed_on, earlier[:-1]
+        signed_on = earlier[-1].signed_on
+        earlier = earlier[:-1]
     parts = [*_iter_attendance_lines(page), page.quorum, *_iter_followed_lines(content), content.text.strip()]
     if page.elections:
         parts += ["## " + _("Election of officers"), *map(escape_markdown_inline, page.elections)]
-    state, signers = _("Draft for review"), []
+    state = _("Draft for review")
+    signers = []
     if signed_on is not None:
         state = format_version_line(earlier, signed_on)
         day = format_date(signed_on)

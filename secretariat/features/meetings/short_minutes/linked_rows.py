@@ -35,8 +35,10 @@ def sync_linked_rows(
 def _sync_decisions(
     unit: WriteUnit, meeting: Meeting, ids: Sequence[int], old: ShortMinutes, new: ShortMinutes
 ) -> Iterator[int]:
-    before, after = read_decisions(old.text)[: len(ids)], read_decisions(new.text)
-    pairs, series = pair_lines(before, after), format_decision_series(meeting.kind, meeting.held_on)
+    before = read_decisions(old.text)[: len(ids)]
+    after = read_decisions(new.text)
+    pairs = pair_lines(before, after)
+    series = format_decision_series(meeting.kind, meeting.held_on)
     for index, text in enumerate(after):
         decision = unit.session.get(MeetingDecision, ids[pairs[index]]) if index in pairs else None
         is_unchanged = index in pairs and before[pairs[index]] == text
@@ -60,14 +62,17 @@ def _sync_decisions(
 def _sync_tasks(
     unit: WriteUnit, meeting: Meeting, ids: Sequence[int], old: ShortMinutes, new: ShortMinutes
 ) -> Iterator[int]:
-    before, after = read_todos(old)[: len(ids)], read_todos(new)
+    before = read_todos(old)[: len(ids)]
+    after = read_todos(new)
     pairs = pair_lines([line.text for line in before], [line.text for line in after])
     for index, line in enumerate(after):
         if index in pairs and before[pairs[index]] == line:
             yield ids[pairs[index]]
             continue
         task = (unit.session.get(Task, ids[pairs[index]]) if index in pairs else None) or Task(author=unit.actor)
-        task.text, task.assignee, task.due_on = line.text, line.person, line.due_on
+        task.text = line.text
+        task.assignee = line.person
+        task.due_on = line.due_on
         task.meeting_id = meeting.id
         yield unit.add(task).id
     for index in set(range(len(ids))) - set(pairs.values()):

@@ -99,7 +99,8 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
     minutes = None if is_new else queries.load_minutes_record(session, meeting.id)
     versions = () if is_new else load_signed_document_rows(session, meeting)
     agenda = [] if is_new else queries.load_agenda_records(session, meeting.id)
-    earlier, seats = _load_earlier_meetings(session, meeting), load_meeting_mandates(session, meeting)
+    earlier = _load_earlier_meetings(session, meeting)
+    seats = load_meeting_mandates(session, meeting)
     last, last_minutes = earlier[-1] if earlier else (None, None)
     model = last if is_new and last is not None else meeting
     body = MinutesBody(meeting.kind, meeting.body_id or None)
@@ -121,7 +122,8 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
         else _load_followed_tasks(session, meeting, earlier),
         text="\n".join(topics) if minutes is None else minutes.body,
     )
-    bodies, statutes = load_bodies(session), queries.load_meeting_statutes(session, meeting)
+    bodies = load_bodies(session)
+    statutes = queries.load_meeting_statutes(session, meeting)
     bodies.setdefault(body, meeting.title)
     elections = load_election_statements(session, meeting.id)
     return ShortMinutesPage(

@@ -15,7 +15,8 @@ from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.features.meetings.short_minutes.rows import ListedPerson, ShortMinutes
 from secretariat.features.tasks.rules import MAX_TASK_LENGTH
 
-DECISION_MARK, TODO_MARK = "✓", "→"
+DECISION_MARK = "✓"
+TODO_MARK = "→"
 _LABEL = re.compile(r"[✓✔→\s]*(?:(?P<decision>d[ée]cision)|[àa]\s+faire|to[\s-]do)\s*:\s*", re.IGNORECASE)
 _TOPIC = re.compile(r"(\d{1,2})\s?[.)/–-]\s+\D.{0,88}(?<![.,;])")
 _BULLET = re.compile(r"^\s*(?:[-+*]|\d+[.)])\s+")
@@ -69,7 +70,8 @@ def _read_todo(text: str, content: ShortMinutes) -> TodoLine:
     due_on = None
     if (match := _DUE.search(text)) and match.start():
         try:
-            due_on, text = parse_date(match["day"], DateTense.COMING, content.held_on), text[: match.start()]
+            due_on = parse_date(match["day"], DateTense.COMING, content.held_on)
+            text = text[: match.start()]
         except UserError:
             due_on = None
     text = text.rstrip(". ") or text

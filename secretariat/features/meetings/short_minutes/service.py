@@ -126,7 +126,9 @@ class ShortMinutesService(MinutesOutputActions):
     def finish(self, meeting_id: int) -> None:
         """Lock the minutes and add them to the minute book, as a new version if they were corrected."""
         with self._store.write("") as unit:
-            session, meeting, today = unit.session, _lock_short_meeting(unit, meeting_id), self._today(unit)
+            session = unit.session
+            meeting = _lock_short_meeting(unit, meeting_id)
+            today = self._today(unit)
             unit.label(N_("Notes of “{title}” added to the minute book"), title=meeting.title)
             unit.is_undoable = False
             page = queries.load_page(session, meeting)
@@ -265,19 +267,27 @@ def _create_meeting(unit: WriteUnit, content: ShortMinutes) -> Meeting:
 def _store_content(unit: WriteUnit, meeting: Meeting, old: ShortMinutes, new: ShortMinutes) -> None:
     """Write the content as a draft, which also records that the meeting was held."""
     if new.body != old.body:
-        meeting.kind, (meeting.body_id, meeting.title) = new.body.kind, _resolve_body(unit, new.body)
+        meeting.kind = new.body.kind
+        meeting.body_id, meeting.title = _resolve_body(unit, new.body)
         meeting.statutes = None
-    meeting.held_on, meeting.starts = new.held_on, new.starts
+    meeting.held_on = new.held_on
+    meeting.starts = new.starts
     if new.place != queries.format_place(meeting):
-        meeting.room, meeting.street, meeting.postcode, meeting.city = new.place, "", "", ""
+        meeting.room = new.place
+        meeting.street = ""
+        meeting.postcode = ""
+        meeting.city = ""
     series = f"{new.held_on.year}-{SERIES[meeting.kind]}"
     if not meeting.reference.startswith(series) and not load_signed_records(unit.session, meeting.id):
         meeting.reference = format_meeting_reference(
             meeting.kind, new.held_on.year, unit.take_number(f"meeting-{series}")
         )
-    meeting.state, meeting.minutes_state = MeetingState.CLOSED, MinutesState.DRAFT
+    meeting.state = MeetingState.CLOSED
+    meeting.minutes_state = MinutesState.DRAFT
     minutes = get_or_create_minutes(unit, meeting)
-    minutes.is_short, minutes.body, minutes.saved_at = True, new.text, unit.now
+    minutes.is_short = True
+    minutes.body = new.text
+    minutes.saved_at = unit.now
     with changing_attendance(unit, meeting, meeting.held_on):
         _store_attendance(unit, meeting, new.people)
         _store_proxies(unit, meeting, old.people, new.people)
@@ -290,13 +300,12 @@ def _store_attendance(unit: WriteUnit, meeting: Meeting, people: tuple[ListedPer
     rows = meeting_queries.load_attendance_records(unit.session, meeting.id)
     for index, person in enumerate(people):
         row = rows[index] if index < len(rows) else Attendance(meeting_id=meeting.id)
-        row.party_id, row.name, row.title, row.votes = (
-            person.party_id,
-            person.name,
-            person.title,
-            int(not person.is_guest),
-        )
-        row.presence, row.represented_by = person.presence, person.represented_by
+        row.party_id = person.party_id
+        row.name = person.name
+        row.title = person.title
+        row.votes = int(not person.is_guest)
+        row.presence = person.presence
+        row.represented_by = person.represented_by
         unit.add(row)
     for row in rows[len(people) :]:
         unit.delete(row)

@@ -30,7 +30,8 @@ def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
         from secretariat.features.meetings.voting.service.resolution_setup import set_majority_rule
 
         item = unit.get(MeetingAgendaItem, item_id)
-        meeting, subject = unit.get(Meeting, item.meeting_id), AgendaSubject(before.get("subject", item.subject))
+        meeting = unit.get(Meeting, item.meeting_id)
+        subject = AgendaSubject(before.get("subject", item.subject))
         for resolution in load_resolutions(session, meeting.id):
             if resolution.agenda_item_id != item_id:
                 continue

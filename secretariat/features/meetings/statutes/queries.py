@@ -209,7 +209,8 @@ class _EffectsCalculator:
     """Compute effects under several rule sets, loading each distinct roll once."""
 
     def __init__(self, session: Session, today: date) -> None:
-        self._session, self._today = session, today
+        self._session = session
+        self._today = today
         self._rolls: dict[tuple[Any, ...], Sequence[RollEntry]] = {}
         body = meeting_queries.find_committee_by_kind(session, CommitteeKind.BOARD)
         in_office = load_mandates_in_office(session, body.id, today) if body else ()

@@ -164,7 +164,9 @@ class StatutesService(BaseService):
             if text is None:
                 unit.add(StatuteText(effective_on=effective_on, file_name=file_name, digest=digest, pages=pages))
             else:
-                text.file_name, text.digest, text.pages = file_name, digest, pages
+                text.file_name = file_name
+                text.digest = digest
+                text.pages = pages
                 text.effective_on = effective_on
 
 

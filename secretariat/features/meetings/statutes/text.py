@@ -41,7 +41,8 @@ class StatutesScenario:
 
 def compute_statute_effects(scenario: StatutesScenario) -> dict[str, StatuteEffect]:
     """Compute the notice, quorums, majorities and other effects of the statutes, by effect key."""
-    extra, second = scenario.extraordinary, scenario.ordinary if scenario.ordinary.quorum else scenario.extraordinary
+    extra = scenario.extraordinary
+    second = scenario.ordinary if scenario.ordinary.quorum else scenario.extraordinary
     effects = (
         _describe_convener(scenario),
         _mark_always_shown(_describe_notice(scenario)),
@@ -169,7 +170,8 @@ def _describe_majority(key: str, title: str, rules: Statutes) -> StatuteEffect:
 
 
 def _describe_board_quorum(scenario: StatutesScenario) -> StatuteEffect:
-    rules, title = scenario.board, _("Quorum of the board")
+    rules = scenario.board
+    title = _("Quorum of the board")
     if rules.quorum is None or not scenario.board_count:
         value = _("no quorum") if rules.quorum is None else _("no members entered yet")
         return _build_effect("board", title, value, "", rules, "quorum")
@@ -179,7 +181,8 @@ def _describe_board_quorum(scenario: StatutesScenario) -> StatuteEffect:
 
 
 def _describe_secret_ballot(rules: Statutes) -> StatuteEffect:
-    count, share = rules.secret_if_asked_by, rules.secret_if_asked_share
+    count = rules.secret_if_asked_by
+    share = rules.secret_if_asked_share
     if not count and not share:  # No article of the statutes applies.
         return _build_effect("secret", _("Secret ballot"), _("as the chair decides"), "", rules)
     value = _(
@@ -191,7 +194,8 @@ def _describe_secret_ballot(rules: Statutes) -> StatuteEffect:
 
 def _describe_advance_voting(rules: Statutes) -> StatuteEffect:
     methods = [_("online")] * rules.electronic_vote_allowed + [_("by correspondence")] * rules.postal_vote_allowed
-    names, value = ("electronic_vote_allowed", "postal_vote_allowed"), format_list(methods) or _("not provided for")
+    names = ("electronic_vote_allowed", "postal_vote_allowed")
+    value = format_list(methods) or _("not provided for")
     return _build_effect("advance", _("Voting before the meeting"), value, "", rules, *names)
 
 

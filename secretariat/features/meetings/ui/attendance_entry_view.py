@@ -146,7 +146,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
     second_meeting_added = Signal(int)
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
-        self._context, self._app = context, context.opened
+        self._context = context
+        self._app = context.opened
         self._meeting_id = 0
         self.next_button = button(_("Continue to the minutes"), "primary", icon="right")
         super().__init__(_("Attendance"), self.next_button, parent=parent)
@@ -306,7 +307,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self._context.notify(_("Type the name of the proxy holder, and choose it from the list."), kind="refused")
             self.holder.setFocus()
             return
-        meeting_id, service = self._meeting_id, self._app.meetings
+        meeting_id = self._meeting_id
+        service = self._app.meetings
         expected = [row.party_id for row in rows if row.party_id is not None]
         guests = [row for row in rows if row.party_id is None]
 
@@ -337,7 +339,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def _tick(self, lines: Sequence[_AttendanceTableRow], is_ticked: bool) -> None:
         """Mark rows as present, or clear their attendance. Rows that are already so keep their mark."""
         rows = [line.row for line in lines if _is_attending(line) != is_ticked]
-        meeting_id, service = self._meeting_id, self._app.meetings
+        meeting_id = self._meeting_id
+        service = self._app.meetings
         party_ids = [attendee.party_id for attendee in rows if attendee.party_id is not None]
         if is_ticked and party_ids:
             command = RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=party_ids[0])
@@ -394,7 +397,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
         if presence is AttendanceStatus.REPRESENTED and not self.holder.text().strip():
             self._spelling.defer_shortcut(letter, partial(self.mark_selected, presence))
         else:
-            undo, line = make_undo_checkpoint(self._context, self), self.table.currentIndex().row()
+            undo = make_undo_checkpoint(self._context, self)
+            line = self.table.currentIndex().row()
 
             def undo_mark() -> None:
                 undo()

@@ -387,10 +387,8 @@ def _build_description_cell(deadline: MeetingDeadline, plan: MeetingPlan) -> QWi
     is_bad = deadline.status is DeadlineStatus.LATE and not deadline.is_advisory
     texts = column(label(format_deadline_name(deadline), "medium", tone="bad" if is_bad else "", wrap=True), spacing=0)
     count = _format_count(deadline, plan)
-    explanation, warning = (
-        " · ".join(filter(None, (format_deadline_rule(deadline, plan.held_on), count))),
-        format_late_warning(deadline),
-    )
+    explanation = " · ".join(filter(None, (format_deadline_rule(deadline, plan.held_on), count)))
+    warning = format_late_warning(deadline)
     if explanation:
         texts.addWidget(label(explanation, "small", wrap=True))
     if warning:

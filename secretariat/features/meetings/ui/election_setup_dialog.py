@@ -80,7 +80,10 @@ class ElectionSetupDialog(ModalDialog):
     ) -> None:
         """Build the dialog. ``kind`` is the voting method of a new election and defaults to that of the statutes."""
         super().__init__(parent, _("Election and candidates"), item.title, size=_SIZE)
-        self._context, self._app, self._detail, self._item = context, context.opened, detail, item
+        self._context = context
+        self._app = context.opened
+        self._detail = detail
+        self._item = item
         self._election: ElectionRow | None = None
         self._is_shown = False
         self._is_seat_count_set = True  # by the user, or from the number of expiring mandates
@@ -195,7 +198,10 @@ class ElectionSetupDialog(ModalDialog):
             self._load()
 
     def _load(self) -> None:
-        app, meeting_id, item_id, held_on = self._app, self._detail.id, self._item.id, self._detail.held_on
+        app = self._app
+        meeting_id = self._detail.id
+        item_id = self._item.id
+        held_on = self._detail.held_on
 
         def read(_progress: object) -> _CandidatesData:
             elections = app.voting.elections(meeting_id)
@@ -214,8 +220,11 @@ class ElectionSetupDialog(ModalDialog):
         previous_ids = (
             {candidate.id for candidate in self._election.active_candidates} if self._election is not None else set()
         )
-        is_first, self._is_shown, self._election = not self._is_shown, True, loaded.election
-        election, body = loaded.election, self.form.fields["body_id"].control
+        is_first = not self._is_shown
+        self._is_shown = True
+        self._election = loaded.election
+        election = loaded.election
+        body = self.form.fields["body_id"].control
         assert isinstance(body, ComboField)
         kinds = GOVERNING_KINDS | JOINABLE_KINDS if "volunteering" in self._context.features else GOVERNING_KINDS
         options = [

@@ -117,7 +117,8 @@ class ElectoralRollView(MeetingSubview):
     has_export = True
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
-        self._context, self._app = context, context.opened
+        self._context = context
+        self._app = context.opened
         self._detail: MeetingDetail | None = None
         self._is_narrow = False
         self.freeze = button(_("Freeze the roll"), "primary", icon="lock", on=self._freeze)

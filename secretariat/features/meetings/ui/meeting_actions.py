@@ -50,7 +50,10 @@ class MeetingAttachmentActions:
     """Attach, open and remove the documents of the meeting shown, in the background."""
 
     def __init__(self, page: Page, view: MeetingView) -> None:
-        self._page, self._view, self._context, self._app = page, view, page.context, page.context.opened
+        self._page = page
+        self._view = view
+        self._context = page.context
+        self._app = page.context.opened
 
     @needs(Permission.SECRETARIAT)
     def remove_document(self, document: DocumentRow) -> None:
@@ -131,7 +134,10 @@ class MeetingActions(QObject):
 
     def __init__(self, page: Page, view: MeetingView) -> None:
         super().__init__(page)
-        self._page, self._view, self._context, self._app = page, view, page.context, page.context.opened
+        self._page = page
+        self._view = view
+        self._context = page.context
+        self._app = page.context.opened
         self.print_actions = MeetingPrintActions(page.context, page)
         self.files = MeetingAttachmentActions(page, view)
         view.documents.add_requested.connect(self.files.add)
@@ -263,7 +269,8 @@ class MeetingActions(QObject):
 
     def build_menu(self) -> QMenu:
         """Build the menu of all actions available for the meeting shown."""
-        page, detail = self._page, self._detail
+        page = self._page
+        detail = self._detail
         menu = PlainMenu(page)
         if detail is None:
             menu.addAction(_("New meeting"), self.create_requested.emit, needs=Permission.SECRETARIAT)
@@ -415,7 +422,8 @@ class MeetingActions(QObject):
         """Open the dialog that schedules a second meeting after a failed quorum."""
         from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 
-        detail, plan = self._detail, self._view.plan
+        detail = self._detail
+        plan = self._view.plan
         if detail is None or plan is None or plan.second is None:
             return
         dialog = SecondMeetingDialog(self._context, self._page, detail, plan.second, self.meeting_added.emit)
@@ -479,7 +487,8 @@ class MeetingActions(QObject):
     def export_minutes_to_word(self) -> None:
         """Save the minutes to a Word document chosen by the user."""
         if (detail := self._detail) is not None:
-            name, book = _("Minutes {reference}", reference=detail.reference), self._app.minute_book
+            name = _("Minutes {reference}", reference=detail.reference)
+            book = self._app.minute_book
             save_word_document(self._context, self._page, name, lambda path: book.export_minutes_docx(detail.id, path))
 
     def _choose_pdf_path(self, name: str) -> Path | None:

@@ -106,14 +106,18 @@ class MeetingForm(FormWidget):
         self, committees: tuple[CommitteeRow, ...], today: date, last_venues: Mapping[int, Mapping[str, Any]]
     ) -> None:
         """Set the committees to choose from, the current date, and the hour and place to propose by committee id."""
-        self._committees, self.today, self._last_venues, self._proposed = committees, today, last_venues, {}
+        self._committees = committees
+        self.today = today
+        self._last_venues = last_venues
+        self._proposed = {}
         shown = {"kind", "body_id"} | {"held_on", *VENUE_FIELDS}.difference(LOCATION_FACTS)
         self._folded = self.fields.keys() - shown if self.is_short else set()
         self._on_kind_changed()
 
     def update_visibility(self) -> None:
         """Show the fields of the chosen kind, and unfold those that hold a value."""
-        raw, kind = self.get_raw_input(), self.kind.value()
+        raw = self.get_raw_input()
+        kind = self.kind.value()
         filled = {key for key, value in raw.items() if value and (key, value) != ("rank", 1)}
         self._folded -= filled if filled.isdisjoint(LOCATION_FACTS) else {*filled, *LOCATION_FACTS}
         for key, field in self.fields.items():
@@ -130,7 +134,8 @@ class MeetingForm(FormWidget):
 
     def _propose_last_venue(self) -> None:
         """Fill in the hour and place of the committee's last meeting, without replacing what was typed."""
-        before, self._proposed = self._proposed, self._last_venues.get(self.body.value(), {})
+        before = self._proposed
+        self._proposed = self._last_venues.get(self.body.value(), {})
         typed = {key for key in VENUE_FIELDS if self._is_typed(key, before.get(key))}
         if not typed.isdisjoint(("room", *LOCATION_FACTS)):  # Half of another address would be wrong.
             typed |= {"room", *LOCATION_FACTS}
@@ -225,7 +230,8 @@ class MeetingEditor(FormPanel):
             self._form.focus("kind" if self._detail is None else "held_on")
 
     def _build_command(self, values: dict[str, Any]) -> SaveMeeting:
-        form, is_assembly = self._form, values["kind"] in ASSEMBLIES
+        form = self._form
+        is_assembly = values["kind"] in ASSEMBLIES
         return SaveMeeting(
             **{
                 key: value
@@ -279,7 +285,8 @@ class DocumentTitleEditor(FormPanel):
 
     def open_document(self, meeting_id: int, document: DocumentRow | None) -> None:
         """Fill the form with a document's title, or start a new document if ``document`` is None."""
-        self._meeting_id, self._document = meeting_id, document
+        self._meeting_id = meeting_id
+        self._document = document
         name = f"document:{document.id}" if document else f"document:new:{meeting_id}"
         self.begin(
             {"title": document.title if document else ""},

@@ -28,7 +28,8 @@ from secretariat.ui.widgets.table_column import TableColumn
 
 WIDTH = 304
 LINE_ROLE = int(Qt.ItemDataRole.UserRole)
-_ROW_HEIGHT, _HEADING_HEIGHT = 49, 28
+_ROW_HEIGHT = 49
+_HEADING_HEIGHT = 28
 
 MeetingListItem = MeetingRow | str
 
@@ -44,7 +45,8 @@ class MeetingListModel(QAbstractListModel):
     def replace(self, lines: Sequence[MeetingListItem], today: date) -> None:
         """Reset the model with new headings and meetings, and today's date."""
         self.beginResetModel()
-        self.lines, self.today = tuple(lines), today
+        self.lines = tuple(lines)
+        self.today = today
         self.endResetModel()
 
     def rowCount(self, parent: QModelIndex | QPersistentModelIndex = QModelIndex()) -> int:
@@ -85,7 +87,9 @@ class MeetingDelegate(QStyledItemDelegate):
         self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
     ) -> None:
         """Paint a section heading, or a meeting's date, title, subtitle and status pill."""
-        item, box, look = index.data(LINE_ROLE), option.rect, theme.current()
+        item = index.data(LINE_ROLE)
+        box = option.rect
+        look = theme.current()
         if isinstance(item, str):
             painter.fillRect(box, look.color("window"))
             painter.setFont(look.font("small", 600))
@@ -103,14 +107,17 @@ class MeetingDelegate(QStyledItemDelegate):
         pill = labels_and_status_pills.build_list_pill(item, today)
         right = box.right() - 12
         if pill is not None:
-            size, ratio = badge_and_gauge_painting.pill_size(pill, True), painter.device().devicePixelRatioF()
+            size = badge_and_gauge_painting.pill_size(pill, True)
+            ratio = painter.device().devicePixelRatioF()
             right -= size.width()
             painter.drawPixmap(
                 QPoint(right, box.bottom() - 6 - size.height()), badge_and_gauge_painting.pill_pixmap(pill, ratio, True)
             )
             right -= 6
-        title, small = look.font("bodyb" if is_selected else "bodym"), look.font("small")
-        left, half = box.left() + 62, box.height() // 2
+        title = look.font("bodyb" if is_selected else "bodym")
+        small = look.font("small")
+        left = box.left() + 62
+        half = box.height() // 2
         painter.setFont(title)
         painter.setPen(look.color("text"))
         text_rect = QRect(left, box.top() + 6, box.right() - 10 - left, half - 6)
@@ -136,7 +143,8 @@ class MeetingDelegate(QStyledItemDelegate):
         if year:
             lines.append((year, "caption", 3))
         margin = 3 if year else 6
-        parts, top = sum(part for *_line, part in lines), box.top() + margin
+        parts = sum(part for *_line, part in lines)
+        top = box.top() + margin
         for text, font, part in lines:
             height = (box.height() - 2 * margin) * part // parts
             painter.setFont(look.font(font))
@@ -255,7 +263,9 @@ class MeetingList(QFrame):
 
         ``search_texts`` maps meeting ids to further text that the search matches.
         """
-        self._rows, self._today, self._search_texts = tuple(rows), today, search_texts or {}
+        self._rows = tuple(rows)
+        self._today = today
+        self._search_texts = search_texts or {}
         self._apply_filters(keep_id)
 
     def shown_rows(self) -> tuple[MeetingRow, ...]:

@@ -169,7 +169,8 @@ class _Delegate(QStyledItemDelegate):
         view = self.parent()
         assert isinstance(view, AgendaList)
         item = view.rows[index.row()]
-        look, box = theme.current(), option.rect
+        look = theme.current()
+        box = option.rect
         has_focus = bool(option.state & QStyle.StateFlag.State_HasFocus)
         is_hovered = bool(option.state & QStyle.StateFlag.State_MouseOver)
         if has_focus:
@@ -181,7 +182,8 @@ class _Delegate(QStyledItemDelegate):
         ratio = painter.device().devicePixelRatioF()
         painter.setFont(look.font("small", 600))
         painter.setPen(look.color("text2"))
-        half, second = box.height() // 2, format_agenda_item_subtitle(item)
+        half = box.height() // 2
+        second = format_agenda_item_subtitle(item)
         tall = half if second else box.height()
         painter.drawText(QRect(box.left() + 16, box.top() + 1, 26, tall), middle, str(item.position))
         more = icon_pixmap("more", "text2", 16, ratio)
@@ -201,7 +203,8 @@ class _Delegate(QStyledItemDelegate):
                 badge_and_gauge_painting.pill_pixmap(late, ratio, True),
             )
         text_width = left - box.left() - 44 - 8
-        title, small = look.font("bodym"), look.font("small")
+        title = look.font("bodym")
+        small = look.font("small")
         painter.setFont(title)
         painter.setPen(look.color("text"))
         elided = QFontMetrics(title).elidedText(item.title, Qt.TextElideMode.ElideRight, text_width)
@@ -263,7 +266,8 @@ class AgendaList(TextList):
     def set_items(self, items: Sequence[AgendaRow], *, is_fixed: bool, is_mixed: bool = False) -> None:
         """Show the agenda items; ``is_fixed`` if the meeting is over, ``is_mixed`` if it has two parts."""
         current = self.current_row()
-        self._is_fixed, self._is_mixed = is_fixed, is_mixed
+        self._is_fixed = is_fixed
+        self._is_mixed = is_mixed
         self.setDragEnabled(not is_fixed)
         # After the meeting, a standard text such as « L’assemblée approuve… » would read as its decision.
         self.rows = [replace(item, details=omit_standard_text(item.details)) if is_fixed else item for item in items]
@@ -277,7 +281,8 @@ class AgendaList(TextList):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Move the item on Alt+Up or Alt+Down, open it on Enter or F2, and remove it on Delete."""
-        row, alt = self.current_row(), event.modifiers() & Qt.KeyboardModifier.AltModifier
+        row = self.current_row()
+        alt = event.modifiers() & Qt.KeyboardModifier.AltModifier
         step = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1}.get(Qt.Key(event.key()))
         if row is not None and alt and step is not None and not self._is_fixed:
             if 1 <= row.position + step <= self.count():
@@ -291,7 +296,8 @@ class AgendaList(TextList):
 
     def dropEvent(self, event: QDropEvent) -> None:
         """Emit `moved` with the dragged item's new position, without reordering the list itself."""
-        row, point = self.current_row(), event.position().toPoint()
+        row = self.current_row()
+        point = event.position().toPoint()
         index = self.indexAt(point)
         target = index.row() if index.isValid() else self.count()
         if index.isValid() and point.y() > self.visualRect(index).center().y():
@@ -306,7 +312,8 @@ class AgendaList(TextList):
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         """Open the item's menu when the dots at its right edge are clicked."""
         super().mouseReleaseEvent(event)
-        row, point = self.current_row(), event.position().toPoint()
+        row = self.current_row()
+        point = event.position().toPoint()
         is_on_dots = point.x() >= self.viewport().width() - _MENU_BUTTON_WIDTH and self.indexAt(point).isValid()
         if row is not None and is_on_dots and event.button() is Qt.MouseButton.LeftButton:
             self.build_item_menu(row).popup(event.globalPosition().toPoint())
@@ -474,11 +481,14 @@ class MeetingView(QFrame):
         self.rail.chosen.connect(self.step_requested)
         head = Panel("surface", margins=(20, 12, 20, 12), spacing=14)
         head.add(self.header, self.rail)
-        self.agenda, self.documents = AgendaCard(), DocumentsCard()
+        self.agenda = AgendaCard()
+        self.documents = DocumentsCard()
         self.planning = MeetingDeadlinesCard()
-        self.rules, self.quorum = StatuteChecksCard(), MeetingQuorumCard()
+        self.rules = StatuteChecksCard()
+        self.quorum = MeetingQuorumCard()
         left = Panel("window", margins=(0,), spacing=12)
-        self.statutes_offer, self.guardian_warning = ResultStrip("info"), ResultStrip("warn")
+        self.statutes_offer = ResultStrip("info")
+        self.guardian_warning = ResultStrip("warn")
         self.statutes_offer.add_action(button(_("Answer the questions"), on=self.rules.statutes_requested.emit))
         self._minor_id = 0
         self.guardian_warning.add_action(
@@ -523,7 +533,9 @@ class MeetingView(QFrame):
         suggestions: tuple[AgendaSuggestion, ...] = (),
     ) -> None:
         """Show or refresh a meeting with its roll, deadlines and agenda suggestions."""
-        self.detail, self.roll, self.plan = detail, roll, plan
+        self.detail = detail
+        self.roll = roll
+        self.plan = plan
         self._update_header()
         spec = labels_and_status_pills.build_meeting_state_pill(detail)
         self.pill.set_state(spec.text, spec.tone, spec.sign)
@@ -631,31 +643,37 @@ class MeetingView(QFrame):
             return
         is_held = detail.held_on < detail.today or detail.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED)
         if detail.has_short_minutes and detail.held_on <= detail.today:
-            self._main_step, text = MeetingStep.MINUTES, _("Open the notes")
+            self._main_step = MeetingStep.MINUTES
+            text = _("Open the notes")
         elif is_held or (detail.is_informal and detail.held_on == detail.today):
             is_written = detail.minutes_state in LOCKED_MINUTES
-            self._main_step, text = MeetingStep.MINUTES, _("Read the minutes") if is_written else _("Write the minutes")
+            self._main_step = MeetingStep.MINUTES
+            text = _("Read the minutes") if is_written else _("Write the minutes")
         elif detail.held_on == detail.today:
-            self._main_step, text = MeetingStep.SITTING, _("Start the meeting")
+            self._main_step = MeetingStep.SITTING
+            text = _("Start the meeting")
         elif detail.sending_id:
-            self._main_step, text = MeetingStep.CONVENE, _("Track sending")
+            self._main_step = MeetingStep.CONVENE
+            text = _("Track sending")
         elif detail.sending_progress is not None:
             text = _("Mark as sent") if detail.sending_progress.to_note else _("View the mailing")
             self._main_step = MeetingStep.CONVENE
         elif detail.state is MeetingState.DRAFT:
-            self._main_step, text = MeetingStep.CONVENE, _("Convene")
+            self._main_step = MeetingStep.CONVENE
+            text = _("Convene")
         elif detail.unconvened:
             count = len(detail.unconvened)
-            self._main_step, text = (
-                MeetingStep.CONVENE,
-                ngettext("Convene {count} member", "Convene {count} members", count),
-            )
+            self._main_step = MeetingStep.CONVENE
+            text = ngettext("Convene {count} member", "Convene {count} members", count)
         elif detail.is_informal:
-            self._main_step, text = MeetingStep.MINUTES, _("Write the minutes")
+            self._main_step = MeetingStep.MINUTES
+            text = _("Write the minutes")
         elif detail.shows_proxies:
-            self._main_step, text = MeetingStep.PROXIES, _("Proxies")
+            self._main_step = MeetingStep.PROXIES
+            text = _("Proxies")
         else:
-            self._main_step, text = MeetingStep.ATTEND, _("Sign in")
+            self._main_step = MeetingStep.ATTEND
+            text = _("Sign in")
         self.main.setText(text)
         is_first_sending = self._main_step is MeetingStep.CONVENE and not (detail.sending_id or detail.to_send_count)
         is_change = is_first_sending or self._main_step in (MeetingStep.SECOND, MeetingStep.SITTING)

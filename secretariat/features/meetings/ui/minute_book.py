@@ -93,7 +93,8 @@ def _format_meeting_line(row: SealRow) -> str:
 
 def open_archived_pdf(context: UiContext, owner: QWidget, seal: SealRow) -> None:
     """Show the archived PDF of a minute book entry."""
-    app, window = context.opened, find_parent_window(owner)
+    app = context.opened
+    window = find_parent_window(owner)
     name = _("Register no. {number}", number=seal.number)
     act(
         context,
@@ -111,7 +112,8 @@ class MinuteBookView(MeetingSubview):
     has_export = True
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
-        self._context, self._app = context, context.opened
+        self._context = context
+        self._app = context.opened
         self.print_button = button(_("Print the minute book"), icon="printer", on=self.print_minute_book)
         self.check = button(_("Verify the minute book"), "primary", icon="checkcircle", on=self.verify)
         super().__init__(_("Register of minutes"), self.print_button, self.check, parent=parent)

@@ -143,10 +143,8 @@ class MeetingsPage(Page, ScanHandler):
         self.setLayout(column(self.header, (row(self.list, (self.right, 1), spacing=0), 1), spacing=0))
         # Keep hidden sub-views from widening the window.
         self.right.setMinimumWidth(_MIN_DETAIL_WIDTH)
-        self._list_query, self._meeting_query = (
-            LiveQuery(self, context, load_meeting_list, self._show_rows),
-            LiveQuery(self, context),
-        )
+        self._list_query = LiveQuery(self, context, load_meeting_list, self._show_rows)
+        self._meeting_query = LiveQuery(self, context)
         self.right.currentChanged.connect(self._on_subview_changed)
         connect_page_signals(self)
 
@@ -157,7 +155,9 @@ class MeetingsPage(Page, ScanHandler):
 
     def get_help_page(self) -> str:
         """Return the page of the guide about the step shown of a general assembly."""
-        detail, current, built = self.view.detail, self.right.currentWidget(), vars(self)
+        detail = self.view.detail
+        current = self.right.currentWidget()
+        built = vars(self)
         if detail is None or detail.kind not in ASSEMBLIES or not self.is_on_meeting():
             return ""
         if current is built.get("short_minutes"):
@@ -177,7 +177,8 @@ class MeetingsPage(Page, ScanHandler):
 
     def is_on_meeting(self) -> bool:
         """Return whether the current sub-view belongs to one existing meeting."""
-        current, built = self.right.currentWidget(), vars(self)
+        current = self.right.currentWidget()
+        built = vars(self)
         if current is built.get("editor"):
             return not self.editor.is_new
         return self.view.detail is not None
@@ -195,7 +196,8 @@ class MeetingsPage(Page, ScanHandler):
     @needs(Permission.SECRETARIAT)
     def edit_record(self) -> None:
         """Edit the meeting shown or, in the minutes editor, the fact under the cursor."""
-        detail, current = self.view.detail, self.right.currentWidget()
+        detail = self.view.detail
+        current = self.right.currentWidget()
         if isinstance(current, MinutesView):
             current.actions_.correct_current_fact()
         elif (short_minutes := self._get_shown_short_minutes()) is not None and (
@@ -398,7 +400,8 @@ class MeetingsPage(Page, ScanHandler):
 
     def go_to_step(self, step: str) -> None:
         """Go to a :class:`MeetingStep` of the meeting shown. Qt signals pass the step as a plain string."""
-        detail, step = self.view.detail, MeetingStep(step)
+        detail = self.view.detail
+        step = MeetingStep(step)
         if detail is None:
             return
         self._short_minutes_request += 1
@@ -476,7 +479,8 @@ class MeetingsPage(Page, ScanHandler):
         # These views bring their own header, and need the height.
         self.header.setHidden(isinstance(self.right.currentWidget(), (MinutesView, MeetingSubview)))
         is_writing = is_writing or self._get_shown_short_minutes() is not None
-        was_writing, self._is_editing_minutes = self._is_editing_minutes, is_writing
+        was_writing = self._is_editing_minutes
+        self._is_editing_minutes = is_writing
         for live in (self._list_query, self._meeting_query):
             live.is_already_shown = is_minutes_only_change if is_writing else lambda _changes: False
             if was_writing and not is_writing:

@@ -40,7 +40,8 @@ class MeetingPrintActions:
     """Open the documents of a meeting in the print preview, where they can be printed or saved."""
 
     def __init__(self, context: UiContext, owner: QWidget) -> None:
-        self._context, self._owner = context, owner
+        self._context = context
+        self._owner = owner
         self._app = context.opened
 
     def populate_menu(self, menu: QMenu, detail: MeetingDetail) -> None:
@@ -266,7 +267,9 @@ class PrefecturePackDialog(ModalDialog):
 
     def __init__(self, context: UiContext, parent: QWidget, detail: MeetingDetail, pack: FilingPack) -> None:
         super().__init__(parent, _("Documents for the prefecture and the bank"), detail.title, size=QSize(600, 480))
-        self._context, self._owner, self._pack = context, parent, pack
+        self._context = context
+        self._owner = parent
+        self._pack = pack
         listed = Panel("surface", margins=(0,), spacing=6)
         listed.add(
             label(_("In this folder"), "strong"),
@@ -292,14 +295,17 @@ class PrefecturePackDialog(ModalDialog):
     @needs(Permission.SECRETARIAT)
     def _attach_statutes(self, detail: MeetingDetail) -> None:
         """Attach the PDF of the statutes in force after the meeting, then generate the folder again."""
-        context, owner = self._context, self._owner
+        context = self._context
+        owner = self._owner
         self.reject()
         attach_statutes(context, owner, detail.held_on, lambda error: context.notify(str(error), kind="refused"))
         open_prefecture_pack_dialog(context, owner, detail)
 
     def submit(self) -> None:
         """Ask for a destination and write the documents to a new folder in it."""
-        context, owner, pack = self._context, self._owner, self._pack
+        context = self._context
+        owner = self._owner
+        pack = self._pack
         if (parent := ask_folder(self, _("Choose where to save the folder"))) is None:
             return
         self.accept()

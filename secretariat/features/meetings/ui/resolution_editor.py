@@ -56,7 +56,9 @@ class ResolutionEditor(FormPanel):
 
     def open_resolution(self, detail: MeetingDetail, item: AgendaRow, resolution: ResolutionRow | None) -> None:
         """Fill the form with an agenda item's resolution, or with defaults if ``resolution`` is None."""
-        self._meeting_id, self._item, self._resolution = detail.id, item, resolution
+        self._meeting_id = detail.id
+        self._item = item
+        self._resolution = resolution
         is_late = resolution.is_late if resolution is not None else item.is_late
         self.form.fields["explanation"].setVisible(is_late)
         if resolution is None:
@@ -89,7 +91,8 @@ class ResolutionEditor(FormPanel):
             self.form.fields[key].setVisible(fraction != AS_STATUTES)
 
     def _build_command(self, values: dict[str, Any]) -> SaveResolution:
-        item, resolution = self._item, self._resolution
+        item = self._item
+        resolution = self._resolution
         assert item is not None
         rule = None
         if values["fraction"] != AS_STATUTES:

@@ -189,6 +189,7 @@ def _format_period(first: datetime, last: datetime, held_on: date) -> str:
     day = _("on {day}", day=format_day_month(first))
     if last.time() == time():
         return day
-    since, until = format_time(first.time()), format_time(last.time())
+    since = format_time(first.time())
+    until = format_time(last.time())
     hours = _("at {time}", time=since) if since == until else _("from {since} to {until}", since=since, until=until)
     return hours if first.date() == held_on else f"{day} {hours}"

@@ -77,7 +77,8 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
     taken_activities = load_taken_activities(session)
     discounts = load_current_discounts(session, on)
     dues_statuses = load_dues_statuses(session, on)
-    households, guardians = load_household_names(session), load_guardian_names(session, on)
+    households = load_household_names(session)
+    guardians = load_guardian_names(session, on)
     shared_dues = _load_shared_dues(session, on)  # a paid due outlives its household
     folded = cache(normalize)
     town = cache(lambda city: town_key(normalize(city)))
@@ -85,7 +86,8 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
     # share repeated towns, dates and codes to save memory
     intern = lru_cache(_FETCH_SIZE * 8, typed=True)(lambda value: value)
     # Plain columns: mapped attributes would double the time of this statement.
-    party, membership = Party.__table__.c, Membership.__table__.c
+    party = Party.__table__.c
+    membership = Membership.__table__.c
     status_labels = {status: normalize(_(label)) for status, label in STATUS_LABELS.items()}
     query = (
         select_current_memberships(
@@ -286,7 +288,9 @@ def load_latest_headcounts(session: Session, on: date, party_ids: Sequence[int] 
 
 def load_representative_names(session: Session, on: date) -> dict[int, tuple[str, str]]:
     """Return the (name, normalized name) of each organisation's representative on a date."""
-    contact, role, person = Contact.__table__.c, ContactRole.__table__.c, Party.__table__.c
+    contact = Contact.__table__.c
+    role = ContactRole.__table__.c
+    person = Party.__table__.c
     query = (
         select(contact.organisation_id, person.name, person.folded_name)
         .join(ContactRole.__table__, role.contact_id == contact.id)

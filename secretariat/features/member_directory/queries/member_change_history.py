@@ -46,7 +46,8 @@ from secretariat.features.members.rules.field_definitions_and_defaults import AD
 from secretariat.features.members.text import format_discount
 
 _MAX_ENTRIES = 200
-_MERGE_TABLE, _INSERT_OPERATIONS = PartyMerge.__tablename__, ("insert", "block")
+_MERGE_TABLE = PartyMerge.__tablename__
+_INSERT_OPERATIONS = ("insert", "block")
 _HIDDEN_VALUES = frozenset({"iban", "notes"})
 _COLUMNS = {column.name: column for kind in (Membership, Party) for column in kind.__table__.columns}
 _CHILD_MODELS = {
@@ -57,7 +58,8 @@ _ADDRESS_TITLES = {AddressKind.POSTAL: N_("Postal address"), AddressKind.BILLING
 
 def load_member_history(session: Session, party_id: int) -> tuple[MemberHistoryEntry, ...]:
     """Load the latest changes to a member and its child rows, newest first, leaving out undone ones."""
-    entry, change = journal_entry.c, journal_change.c
+    entry = journal_entry.c
+    change = journal_change.c
     conditions = [
         and_(change.table_name == Party.__tablename__, change.first_id <= party_id, change.last_id >= party_id)
     ]
@@ -168,7 +170,8 @@ def _describe_entries(session: Session, entry_ids: list[int], party_id: int, mer
     formatter = _ChangeFormatter(session, party_id)
     details: dict[int, list[str]] = {}
     for entry_id, table, row_id, before, after in session.execute(query).all():
-        old, new = unpack_row_values(before) or {}, unpack_row_values(after) or {}
+        old = unpack_row_values(before) or {}
+        new = unpack_row_values(after) or {}
         if table in _CHILD_MODELS and (entry_id in merges or (old and new and "party_id" in new)):
             continue
         lines = (
@@ -204,7 +207,8 @@ class _ChangeFormatter:
         """Yield a text for each changed field. Computed columns (sort key, version) have no label and are skipped."""
         for name, value in new.items():
             if name == KEPT_AS_EXTRA:
-                before, after = old.get(name) or {}, value or {}
+                before = old.get(name) or {}
+                after = value or {}
                 for title in [*after, *(key for key in before if key not in after)]:
                     if before.get(title) != after.get(title):
                         yield _format_change(

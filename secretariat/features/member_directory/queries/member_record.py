@@ -113,7 +113,8 @@ def load_party_attendance(session: Session, party_id: int) -> tuple[AttendedRow,
 
 def load_member_record(session: Session, party_id: int, on: date) -> FullMemberRecord:
     """Load a member's overview, open tasks and journal as of a date, or raise a not-found error."""
-    overview, association = load_member_overview(session, party_id, on), session.scalars(select(Association)).one()
+    overview = load_member_overview(session, party_id, on)
+    association = session.scalars(select(Association)).one()
     zone = ZoneInfo(association.time_zone)
     journal = load_member_journal(session, overview, on, zone, association.currency)
     added_today = [line for line in journal if line.files and line.files[0].added_at.astimezone(zone).date() == on]

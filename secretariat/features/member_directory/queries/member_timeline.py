@@ -59,7 +59,8 @@ def load_member_journal(
     session: Session, member: MemberOverview, on: date, zone: ZoneInfo, currency: str
 ) -> tuple[MemberTimelineEntry, ...]:
     """Load a member's activity up to a date, newest first and undated lines last."""
-    party_id, loaders = member.detail.id, TIMELINE_ENTRIES.enabled(load_enabled_features(session))
+    party_id = member.detail.id
+    loaders = TIMELINE_ENTRIES.enabled(load_enabled_features(session))
     lines = (
         *_iter_note_lines(notes.load_party_notes(session, party_id), notes.load_party_files(session, party_id), zone),
         *_iter_done_task_lines(session, party_id, zone),
@@ -99,7 +100,8 @@ def _iter_note_lines(
     for file in files:
         files_by_note.setdefault(file.note_id, []).append(file)
     for note in note_rows:
-        (icon, tone), note_files = NOTE_KIND_STYLES[note.kind], files_by_note.pop(note.id, [])
+        icon, tone = NOTE_KIND_STYLES[note.kind]
+        note_files = files_by_note.pop(note.id, [])
         title, summary = _describe_note(note)
         promise = note.promised_on and _("Promised for {day}", day=format_short_date(note.promised_on))
         yield MemberTimelineEntry(
@@ -124,7 +126,8 @@ def _iter_note_lines(
 
 def _describe_note(note: PartyNoteRow) -> tuple[str, str]:
     """Return a note's (title, summary)."""
-    summary, name = collapse_spaces(note.text[:_MAX_DETAIL_LENGTH]), note.person
+    summary = collapse_spaces(note.text[:_MAX_DETAIL_LENGTH])
+    name = note.person
     match note.kind:
         case NoteKind.CALL:
             return _("Call with {name}", name=name) if name else _(note.kind.label), summary
@@ -197,7 +200,8 @@ def _iter_message_lines(member: MemberOverview, zone: ZoneInfo) -> Iterator[Memb
 
 def _iter_payment_lines(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
     for payment in load_member_payments(session, party_id):
-        amount, route = format_money(payment.amount, currency), PaymentRoute(payment.id)
+        amount = format_money(payment.amount, currency)
+        route = PaymentRoute(payment.id)
         title = _("Cheque of {amount} held") if payment.kept_until else _("Payment of {amount} received")
         payer = payment.party_id != party_id and _("paid by {name}", name=payment.name)
         cancellation = describe_payment_cancellation(payment)
@@ -281,10 +285,8 @@ def _iter_other_money_lines(session: Session, party_id: int, currency: str) -> I
 def _iter_attendance_lines(member: MemberOverview, on: date, zone: ZoneInfo) -> Iterator[MemberTimelineEntry]:
     """Yield the lines of meetings and events. A future event is placed at its registration date."""
     for attendance in member.attended:
-        person, key = (
-            attendance.person != member.detail.name and attendance.person,
-            f"{attendance.occasion}:{attendance.id}:{attendance.person}",
-        )
+        person = attendance.person != member.detail.name and attendance.person
+        key = f"{attendance.occasion}:{attendance.id}:{attendance.person}"
         if attendance.occasion is GatheringKind.MEETING:
             route = MeetingRoute(attendance.id, MeetingStep.MINUTES if attendance.has_minutes else MeetingStep.PREPARE)
             yield MemberTimelineEntry(
@@ -299,12 +301,11 @@ def _iter_attendance_lines(member: MemberOverview, on: date, zone: ZoneInfo) -> 
             )
             continue
         arrived = _to_local_date_time(attendance.arrived_at, zone)[1] if attendance.arrived_at else None
-        when, remark = (attendance.held_on, arrived), arrived and _("checked in at {time}", time=format_time(arrived))
+        when = (attendance.held_on, arrived)
+        remark = arrived and _("checked in at {time}", time=format_time(arrived))
         if attendance.held_on > on and attendance.registered_at is not None:
-            when, remark = (
-                _to_local_date_time(attendance.registered_at, zone),
-                _("for {day}", day=format_day_month(attendance.held_on)),
-            )
+            when = _to_local_date_time(attendance.registered_at, zone)
+            remark = _("for {day}", day=format_day_month(attendance.held_on))
         yield MemberTimelineEntry(
             key,
             MemberTimelineTopic.GATHERINGS,

@@ -49,9 +49,11 @@ from secretariat.features.members.rules.extra_fields import format_extra_value
 from secretariat.features.privacy.documents import build_dossier_json, build_dossier_pdf
 from secretariat.features.privacy.rows import PersonalDataDossier
 
-DATA_PDF_KEY, DATA_JSON_KEY = "data", "portable"
+DATA_PDF_KEY = "data"
+DATA_JSON_KEY = "portable"
 """Enclosure keys of a recipient's personal data, as a document and in machine-readable form."""
-_USUAL_SIGNERS, _NO_SIGNER = "*", "-"
+_USUAL_SIGNERS = "*"
+_NO_SIGNER = "-"
 _ROLES = (ContactRoleKind.COMMUNICATION, *LETTER_RECIPIENT_ROLES)
 
 
@@ -109,7 +111,8 @@ class MemberLetters(LetterCorrespondence):
         """For a quick message, list its writer, each officer, the usual signatories together, and nobody."""
         if self.officers is None:
             return super().list_signer_choices()
-        writer, usual_names = self.stationery.actor, [officer.name for officer in self.officers if officer.is_default]
+        writer = self.stationery.actor
+        usual_names = [officer.name for officer in self.officers if officer.is_default]
         return [
             ("", _("Me ({name})", name=writer) if writer else _("Nobody")),
             *((officer.name, f"{officer.title} ({officer.name})") for officer in self.officers),
@@ -183,7 +186,8 @@ class MemberLettersService(LetterServiceBase):
         extra = {key: ExtraRecipient.from_text(text) for key, text in (people or {}).items() if key < 0}
         party_ids = [party_id for party_id in party_ids if party_id not in extra]
         with self._store.read() as unit:
-            session, on = unit.session, self._today(unit)
+            session = unit.session
+            on = self._today(unit)
             kinds = (*TEMPLATES, *list_custom_templates(load_customised_template_names(session)))
             template = next((candidate for candidate in kinds if candidate.name == kind), LETTER)
             template = with_custom_merge_fields(template, tuple(field.name for field in load_custom_fields(session)))

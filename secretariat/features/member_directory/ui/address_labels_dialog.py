@@ -44,12 +44,14 @@ class AddressLabelsDialog(LabelSheetDialog):
     def __init__(self, page: BaseMembersPage, rows: Sequence[MemberRow]) -> None:
         title = ngettext("Address label of {count} member", "Address labels of {count} members", len(rows))
         super().__init__(page, page.context, title=title, default_format=_DEFAULT_LABEL_SHEET, is_cards=False)
-        self._page, self._rows = page, tuple(rows)
+        self._page = page
+        self._rows = tuple(rows)
         self.draft: AddressLabelsDraft | None = None
 
     def load(self) -> None:
         """Load the members' address labels in the background."""
-        app, ids = self._page.app, [row.id for row in self._rows]
+        app = self._page.app
+        ids = [row.id for row in self._rows]
         act(self.context, lambda progress: load_address_labels(app, ids, progress), on_done=self._on_loaded, owner=self)
 
     def _on_loaded(self, draft: AddressLabelsDraft) -> None:
@@ -100,7 +102,8 @@ def load_address_labels(app: Application, party_ids: Sequence[int], progress: Pr
         if party_id in families:
             family = join_family_mail(by_home[families[party_id].home_key])
             if not (lines and family.is_for_one_adult):
-                key, lines = ("home", family.home_key), family.address_lines
+                key = ("home", family.home_key)
+                lines = family.address_lines
         if lines:
             labels[key] = AddressLabel(lines=lines)
         else:

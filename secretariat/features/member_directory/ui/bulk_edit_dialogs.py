@@ -46,7 +46,8 @@ class BulkCommandDialog(ModalDialog):
         self, page: BaseMembersPage, rows: Sequence[MemberRow], title: str, subtitle: str, size: QSize
     ) -> None:
         super().__init__(page, title, subtitle, size=size)
-        self.page, self.ids = page, tuple(row.id for row in rows)
+        self.page = page
+        self.ids = tuple(row.id for row in rows)
         self.summary = ResultStrip("neutral", "")
         self._command: Any = None
 
@@ -60,7 +61,9 @@ class BulkCommandDialog(ModalDialog):
             preview: Returns a summary of the effects of a command.
             execute: Runs a command.
         """
-        self.form, self._preview, self._execute = form, preview, execute
+        self.form = form
+        self._preview = preview
+        self._execute = execute
         self.submit_button = self.add_form_buttons(verb, on=self.submit)
         self.submit_button.setEnabled(False)
         self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.refresh_preview)
@@ -279,7 +282,8 @@ class AdmissionDialog(BulkCommandDialog):
         )
         self._meetings: dict[int, MeetingRow] = {}
         self.meeting = ComboField([(None, "—")])
-        form, members = FormWidget(), page.app.members
+        form = FormWidget()
+        members = page.app.members
         form.add("meeting", _("Meeting that approved the admission"), self.meeting)
         form.add_text(
             "admitted_by", _("Admitted by"), span=8, required=True, help=_("For example: board meeting of 12 March")

@@ -69,7 +69,8 @@ def open_contact_dialog(
     then: Callable[[], Any] | None = None,
 ) -> FormDialog:
     """Open the dialog that edits ``contact``, or adds a contact to the organisation if it is None."""
-    app, territory = page.app, page.setting.territory
+    app = page.app
+    territory = page.setting.territory
 
     def build_phone_edit() -> FormattedCodeEdit:
         return FormattedCodeEdit(lambda text: check_phone(text, territory.value), locale_formatting.format_phone)
@@ -176,7 +177,8 @@ def _switch_to_employer_change(
 
 def _watch_namesakes(page: BaseMembersPage, dialog: FormDialog, firm_id: int, then: Callable[[], Any] | None) -> None:
     """Warn when a new contact's name exists at another organisation, and offer a change of employer."""
-    form, namesakes = dialog.form, list["Namesake"]()
+    form = dialog.form
+    namesakes = list["Namesake"]()
 
     def change_employer() -> None:
         initial_values = {"organisation_id": firm_id, "function": form.value("function"), "email": form.value("email")}
@@ -196,7 +198,8 @@ def _watch_namesakes(page: BaseMembersPage, dialog: FormDialog, firm_id: int, th
             field.set_state(*(check_namesake() or ("", "")))
 
     def find_namesakes() -> None:
-        name, app = f"{form.value('first_name')} {form.value('last_name')}", page.app
+        name = f"{form.value('first_name')} {form.value('last_name')}"
+        app = page.app
         act(
             page.context,
             lambda _progress: app.merge.find_namesakes(name, firm_id),
@@ -204,10 +207,8 @@ def _watch_namesakes(page: BaseMembersPage, dialog: FormDialog, firm_id: int, th
             owner=dialog,
         )
 
-    field, link = (
-        form.fields["last_name"],
-        button(_("Record a change of employer"), "link", compact=True, on=change_employer),
-    )
+    field = form.fields["last_name"]
+    link = button(_("Record a change of employer"), "link", compact=True, on=change_employer)
     link.hide()
     field.add_action(link)
     form.set_check("last_name", check_namesake)

@@ -48,7 +48,8 @@ from secretariat.ui.widgets.layout_containers import CardPanel, Panel
 from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-_STAYS, _FOLLOWS = "stays", "follows"
+_STAYS = "stays"
+_FOLLOWS = "follows"
 _MAX_NAME_LENGTH = 18
 
 
@@ -60,7 +61,8 @@ class ContactHandoverCard(CardPanel):
 
     def __init__(self, *, is_death: bool = False) -> None:
         super().__init__(margins=(16, 2, 12, 2), spacing=0)
-        self._is_death, self.line_count = is_death, 0
+        self._is_death = is_death
+        self.line_count = 0
         self.departure: DepartureImpact | None = None
         self.successor: ComboField | None = None
         self.registrations: dict[int, SegmentedControl] = {}
@@ -74,14 +76,18 @@ class ContactHandoverCard(CardPanel):
             return frozenset(id_ for id_, segment in choices.items() if segment.current() == _FOLLOWS)
 
         successor_id = (self.successor.value() or None) if self.successor else None
-        registrations, clubs = following_ids(self.registrations), following_ids(self.clubs)
+        registrations = following_ids(self.registrations)
+        clubs = following_ids(self.clubs)
         return {"successor_id": successor_id, "registrations": registrations, "clubs": clubs}
 
     def set_departure(self, departure: DepartureImpact) -> None:
         """Show one line per role or registration of the departing contact."""
         if departure == self.departure:
             return
-        self.departure, self.successor, self.registrations, self.clubs = departure, None, {}, {}
+        self.departure = departure
+        self.successor = None
+        self.registrations = {}
+        self.clubs = {}
         self.setFocusProxy(None)  # type: ignore[arg-type]
         clear_layout(self.content)
         for index, widget in enumerate(
@@ -111,7 +117,8 @@ class ContactHandoverCard(CardPanel):
     def _build_successor_line(self, departure: DepartureImpact) -> QWidget:
         title = _("Representative of {name}", name=departure.former_firm.name)
         options = [*((colleague.id, colleague.name) for colleague in departure.colleagues), (0, _("Seat to fill"))]
-        field, hint = with_accessible_name(ComboField(options), title, width=220), build_wrapped_label("", "small")
+        field = with_accessible_name(ComboField(options), title, width=220)
+        hint = build_wrapped_label("", "small")
         proposed = next((colleague.id for colleague in departure.colleagues if colleague.is_alternate), 0)
         chosen = self._chosen.get((title, 0), proposed)
         field.set_value(chosen if chosen in dict(options) else proposed)
@@ -174,7 +181,9 @@ def open_employer_change_dialog(
 def _show_employer_change_dialog(
     page: BaseMembersPage, departure: DepartureImpact, initial_values: Mapping[str, Any], then: Callable[[], Any] | None
 ) -> None:
-    form, handover, former_employer = FormWidget(), ContactHandoverCard(), departure.former_firm
+    form = FormWidget()
+    handover = ContactHandoverCard()
+    former_employer = departure.former_firm
     former_card = Panel("soft", margins=(14, 8, 14, 8))
     labels = column(
         label(pgettext("firm", "Leaves"), "small"),
@@ -192,7 +201,8 @@ def _show_employer_change_dialog(
     handover.set_departure(departure)
 
     def build_command(values: dict[str, Any]) -> ChangeFirm:
-        handover_values, latest = values.pop(_HANDOVER_KEY), handover.departure or departure
+        handover_values = values.pop(_HANDOVER_KEY)
+        latest = handover.departure or departure
         return ChangeFirm(contact_id=departure.contact_id, version=latest.version, **values, **handover_values)
 
     dialog = FormDialog(
@@ -234,7 +244,8 @@ def open_death_dialog(page: BaseMembersPage, contact_id: int, then: Callable[[],
 
 
 def _show_death_dialog(page: BaseMembersPage, departure: DepartureImpact, then: Callable[[], Any] | None) -> None:
-    form, handover = FormWidget(), ContactHandoverCard(is_death=True)
+    form = FormWidget()
+    handover = ContactHandoverCard(is_death=True)
     form.add(
         "died_on", _("Date of death"), DateEdit(DateTense.PAST, today=lambda: page.setting.today), 4, required=True
     )
@@ -335,7 +346,8 @@ def _add_new_employer_fields(
 
     unknown = N_("No record has this name. Choose an organisation from the list, or add it as a prospect first.")
     field = NamePicker(map(describe_member, firms.values()), unknown=unknown)
-    card, avatar = Panel("soft", margins=(14, 6, 14, 6)), Avatar("?", 36, square=True)
+    card = Panel("soft", margins=(14, 6, 14, 6))
+    avatar = Avatar("?", 36, square=True)
     form.add_widget(wrap_layout(row(*before, (card, 1))))
     form_field = form.add(
         "organisation_id",

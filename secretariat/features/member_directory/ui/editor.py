@@ -57,7 +57,10 @@ class NoteTaskPreview:
     def __init__(
         self, form: FormWidget, saved_notes: Callable[[], str], member_name: Callable[[], str], today: date
     ) -> None:
-        self._form, self._saved_notes, self._member_name, self._today = form, saved_notes, member_name, today
+        self._form = form
+        self._saved_notes = saved_notes
+        self._member_name = member_name
+        self._today = today
         self._is_wanted = True
         self.dismiss_button = button(_("Do not create a task"), "link", compact=True, on=self._dismiss_tasks)
         self.dismiss_button.hide()
@@ -205,7 +208,8 @@ class MemberEditor(FormPanel):
         self.member_form.set_check(f"{prefix}city", lambda _value: self._compute_departement_hint(prefix))
 
     def _compute_departement_hint(self, prefix: str) -> tuple[str, str] | None:
-        postcode, city = str(self.form.value(f"{prefix}postcode")), str(self.form.value(f"{prefix}city"))
+        postcode = str(self.form.value(f"{prefix}postcode"))
+        city = str(self.form.value(f"{prefix}city"))
         code = find_departement_or_province(
             postcode, city, parse_country_code(str(self.form.value(f"{prefix}country") or ""))
         )
@@ -253,15 +257,19 @@ class MemberEditor(FormPanel):
     # Duplicate detection
 
     def _typed_name(self) -> str:
-        form, person = self.form, self.data.kind is PartyKind.PERSON
+        form = self.form
+        person = self.data.kind is PartyKind.PERSON
         return f"{form.value('first_name')} {form.value('last_name')}".strip() if person else str(form.value("name"))
 
     def _find_duplicates(self) -> None:
         if self._context.app is None:  # the association was closed during the pause in typing
             return
-        app, form, name = self._app, self.form, self._typed_name()
+        app = self._app
+        form = self.form
+        name = self._typed_name()
         siret = str(form.value("siret")) if "siret" in form.fields else ""
-        postcode, email = str(form.value("postcode")), str(form.value("email"))
+        postcode = str(form.value("postcode"))
+        email = str(form.value("email"))
         except_id = self.data.detail.id if self.data.detail is not None else None
         if len(name) < 3 and not siret:
             self._show_duplicates(())

@@ -28,7 +28,8 @@ from secretariat.ui.widgets.layout_containers import SectionTitle
 class _EditorSection(QWidget):
     def __init__(self, page: BaseMembersPage, on_saved: Callable[[], None]) -> None:
         super().__init__()
-        self.page, self._on_saved = page, on_saved
+        self.page = page
+        self._on_saved = on_saved
         self.box = QVBoxLayout(self)
         self.box.setContentsMargins(0, 0, 0, 0)
         self.box.setSpacing(8)
@@ -123,5 +124,6 @@ class ConsentsBox(_EditorSection):
         self.box.addWidget(ConsentHistoryWidget(consents, self._record_consent, unused))
 
     def _record_consent(self, purpose: str, is_refused: bool) -> None:
-        page, detail = self.page, self._detail
+        page = self.page
+        detail = self._detail
         open_consent_dialog(page, detail.id, detail.name, purpose, is_refused=is_refused, then=self._on_saved)

@@ -87,7 +87,8 @@ class MemberForm(FormWidget):
         super().__init__(parent=parent)
         self.data = data
         self._unused_purposes = list_unused_purposes(features, data.setting.member_kind)
-        self._extras, self._names = dict(extras or {}), names
+        self._extras = dict(extras or {})
+        self._names = names
         self._territory = data.setting.territory.value
         self._has_organisations = data.setting.member_kind.has_organisations
         self._relatives: HouseholdAndGuardianFields | None = None
@@ -121,7 +122,8 @@ class MemberForm(FormWidget):
 
     def show_more(self) -> None:
         """Replace the « Plus » button of a person's form with the fields that it stands for."""
-        rare_widgets, self._rare_widgets = self._rare_widgets, []
+        rare_widgets = self._rare_widgets
+        self._rare_widgets = []
         for widget in rare_widgets:
             widget.show()
         if rare_widgets:

@@ -75,7 +75,8 @@ class CriterionLine(QWidget):
         self, filtering: MemberFilterController, typed: Sequence[str], remove: Callable[[CriterionLine], None]
     ) -> None:
         super().__init__()
-        self._filtering, (key, test, text) = filtering, typed
+        self._filtering = filtering
+        key, test, text = typed
         subjects = filtering.subjects
         self._subjects = subjects | {key: get_filter_field(key, subjects)}
         if key != ACTIVITY and not filtering.page.setting.activities:
@@ -84,10 +85,8 @@ class CriterionLine(QWidget):
             ComboField([(subject.key, subject.title) for subject in self._subjects.values()]), _("Field")
         )
         self.test = with_accessible_name(ComboField(), _("Condition"))
-        self.choice, self.text = (
-            with_accessible_name(ComboField(), _("Value")),
-            with_accessible_name(QLineEdit(text), _("Value")),
-        )
+        self.choice = with_accessible_name(ComboField(), _("Value"))
+        self.text = with_accessible_name(QLineEdit(text), _("Value"))
         drop = icon_button("x", _("Remove this criterion"), on=lambda: remove(self))
         self.setLayout(row((self.field, 4), (self.test, 4), (row(self.choice, self.text, spacing=0), 4), drop))
         self.field.set_value(key)
@@ -121,7 +120,8 @@ class CriterionLine(QWidget):
         self._update_value_input()
 
     def _update_value_input(self) -> None:
-        sort, test = self.subject.field_type, self.test.value()
+        sort = self.subject.field_type
+        test = self.test.value()
         set_shown(self.choice, sort is FilterFieldType.WORD)
         set_shown(self.text, sort is not FilterFieldType.WORD)
         for widget in (self.choice, self.text):
@@ -138,7 +138,8 @@ class CriteriaEdit(QWidget):
 
     def __init__(self, filtering: MemberFilterController) -> None:
         super().__init__()
-        self._page, self._filtering = filtering.page, filtering
+        self._page = filtering.page
+        self._filtering = filtering
         self.lines: list[CriterionLine] = []
         self._lines = column(spacing=6)
         self.more = button(_("Add a criterion"), "link", icon="plus", compact=True, on=self._add_blank_line)
@@ -225,7 +226,9 @@ def _build_value_choices(subject: MemberFilterField, page: BaseMembersPage) -> d
 def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRow | None = None) -> FormDialog:
     """Open the criteria dialog on a saved list, or on the active filters if ``saved`` is None."""
     page = filtering.page
-    form, edit, members = FormWidget(), CriteriaEdit(filtering), page.app.members
+    form = FormWidget()
+    edit = CriteriaEdit(filtering)
+    members = page.app.members
     form.add(
         "criteria",
         _("Criteria"),
@@ -274,7 +277,8 @@ def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRo
         dialog.footer.insertWidget(
             0, button(_("Delete the list"), "quiet", icon="trash", on=lambda: remove(saved.id), needs=Permission.COMMON)
         )
-    criteria, subjects = saved.criteria if saved else filtering.collect_active_criteria(), filtering.subjects
+    criteria = saved.criteria if saved else filtering.collect_active_criteria()
+    subjects = filtering.subjects
     typed = [
         (
             criterion.field,
@@ -317,7 +321,8 @@ class MemberFilterController(QObject):
         for removed in page.toolbar.values.keys() - filters.keys():
             self.set_field_filter(removed, "")
         page.toolbar.set_filters(filters)
-        wanted, self._wanted_id = self._wanted_id, None
+        wanted = self._wanted_id
+        self._wanted_id = None
         if wanted is not None:
             self.show_list(wanted)
         elif self.saved is not None:
@@ -353,7 +358,8 @@ class MemberFilterController(QObject):
     def collect_active_criteria(self) -> tuple[Criterion, ...]:
         """Return all active filters, including the state chip and the search text, as criteria."""
         toolbar = self.page.toolbar
-        state, typed = toolbar.chips.current(), toolbar.search.text().strip()
+        state = toolbar.chips.current()
+        typed = toolbar.search.text().strip()
         return (
             *([Criterion(GROUP, CriterionOperator.IS, state)] if state != ALL else []),
             *self.criteria,
@@ -371,8 +377,10 @@ class MemberFilterController(QObject):
         return next((saved_list for saved_list in self.page.setting.lists if saved_list.id == list_id), None)
 
     def _set_criteria(self, criteria: tuple[Criterion, ...], saved: SavedListRow | None) -> None:
-        page, had_criteria = self.page, bool(self.criteria)
-        self.criteria, self.saved = criteria, saved
+        page = self.page
+        had_criteria = bool(self.criteria)
+        self.criteria = criteria
+        self.saved = saved
         count_text = ngettext("{count} criterion", "{count} criteria", len(criteria)) if criteria else ""
         page.toolbar.set_list_name(saved.name if saved else count_text)
         page.model.set_filter(

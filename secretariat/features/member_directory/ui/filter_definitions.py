@@ -98,7 +98,8 @@ def count_states(rows: Iterable[MemberRow]) -> dict[str, int]:
 
 def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) -> dict[str, FieldFilter]:
     """Build all field filters by key, with the choices that are relevant to ``rows``."""
-    all_rows, subject_by_key = tuple(rows), build_filter_fields(setting.extra_fields)
+    all_rows = tuple(rows)
+    subject_by_key = build_filter_fields(setting.extra_fields)
     has_organisations = setting.member_kind.has_organisations
 
     def used_values(key: str) -> set[Any]:

@@ -81,7 +81,8 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
 
     Raises ``ValidationError`` with errors keyed by form field.
     """
-    contacts, keys = [], []
+    contacts = []
+    keys = []
     for prefix, role in (("rep_", ContactRoleKind.REPRESENTATIVE), ("alt_", ContactRoleKind.ALTERNATE)):
         parts = {key.removeprefix(prefix): value for key, value in values.items() if key.startswith(prefix)}
         if any(value for key, value in parts.items() if key != "civility"):
@@ -163,7 +164,8 @@ def build_headcount_command(data: MemberEditorData, values: Mapping[str, Any]) -
 
     Return None for a new member, a person, or an empty or unchanged headcount.
     """
-    detail, count = data.detail, values.get("headcount")
+    detail = data.detail
+    count = values.get("headcount")
     if detail is None or count is None or detail.kind is PartyKind.PERSON:
         return None
     day = values.get("headcount_on") or data.setting.today

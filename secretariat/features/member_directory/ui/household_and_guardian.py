@@ -39,7 +39,8 @@ class HouseholdAndGuardianFields(QObject):
 
     def __init__(self, form: FormWidget, data: MemberEditorData, members: Sequence[MemberRow]) -> None:
         super().__init__(form)
-        self._form, self._data = form, data
+        self._form = form
+        self._data = data
         self._proposed_guardian_id: int | None = None
         detail = data.detail
         own_id = detail.id if detail else None
@@ -73,8 +74,10 @@ class HouseholdAndGuardianFields(QObject):
 
     def _propose_guardian(self) -> None:
         """Fill a minor's empty guardian field with the housemate, or with that housemate's own guardian."""
-        form, today = self._form, self._data.setting.today
-        control, housemate = form.fields["guardian"].control, self._persons.get(form.value("housemate_id"))
+        form = self._form
+        today = self._data.setting.today
+        control = form.fields["guardian"].control
+        housemate = self._persons.get(form.value("housemate_id"))
         assert isinstance(control, NamePicker)
         if control.text() and (control.value() is None or control.value() != self._proposed_guardian_id):
             return
@@ -88,7 +91,8 @@ class HouseholdAndGuardianFields(QObject):
     def refresh(self) -> None:
         """Show the guardian field for a minor, and the e-mail and phone fields for a guardian who is new."""
         form = self._form
-        guardian, is_new_guardian = form.fields["guardian"], isinstance(form.value("guardian"), str)
+        guardian = form.fields["guardian"]
+        is_new_guardian = isinstance(form.value("guardian"), str)
         assert isinstance(guardian.control, QLineEdit)
         is_typed = bool(guardian.control.text().strip())
         is_needed = is_minor(form.value("born_on"), self._data.setting.today)
@@ -105,7 +109,8 @@ class HouseholdAndGuardianFields(QObject):
     def _on_housemate_changed(self) -> None:
         """Propose the housemate's address and, for a minor, a guardian, where none is typed."""
         form = self._form
-        field, housemate = form.fields["housemate_id"], self._persons.get(form.value("housemate_id"))
+        field = form.fields["housemate_id"]
+        housemate = self._persons.get(form.value("housemate_id"))
         field.set_state("")
         # A name that is still being typed may yet become somebody else's.
         is_whole = self._housemate.text() in self._housemate.choices
@@ -128,7 +133,8 @@ class HouseholdAndGuardianFields(QObject):
 
     def _describe_household(self, housemate_id: int) -> tuple[str, str] | None:
         """Name the whole household if it has more persons than the chosen one."""
-        housemate, detail = self._persons.get(housemate_id), self._data.detail
+        housemate = self._persons.get(housemate_id)
+        detail = self._data.detail
         stored_names = {person.party_id: person.name for person in detail.household} if detail else {}
         if housemate_id in stored_names:
             names = ", ".join(stored_names.values()) if len(stored_names) > 1 else ""
@@ -142,7 +148,8 @@ class HouseholdAndGuardianFields(QObject):
 
 def open_guardian_dialog(page: BaseMembersPage, guardian: MemberDetail) -> FormDialog:
     """Open the dialog that edits the name and contact details of a guardian who is no member."""
-    form, territory = FormWidget(), page.setting.territory
+    form = FormWidget()
+    territory = page.setting.territory
     form.add_text("first_name", _("First name"), span=6)
     form.add_text("last_name", _("Family name"), span=6, required=True)
     form.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)

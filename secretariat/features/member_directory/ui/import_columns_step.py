@@ -120,7 +120,8 @@ class ImportColumnsStep(QWidget):
 
     def show_source(self, source: MemberImportSource) -> None:
         """Show the sample rows, column mapping and parsing options of a file that was just read."""
-        self._source, table = source, source.table
+        self._source = source
+        table = source.table
         self._mapping = source.mapping
         self._found_roles = {}
         self.review.set_table(

@@ -58,7 +58,8 @@ class _ScrollingPanel(Panel):
 
     def __init__(self, heading: Sequence[QWidget], row_height: int, max_rows: int) -> None:
         super().__init__("soft", margins=_MARGINS, spacing=4)
-        self._row_height, self._max_rows = row_height, max_rows
+        self._row_height = row_height
+        self._max_rows = max_rows
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         self._rows = column(spacing=0)
         self._scroll = _ShrinkingScroll(wrap_layout(self._rows))
@@ -220,7 +221,8 @@ class ImportProposalList(_ScrollingPanel):
         self.changed.emit()
 
     def _tick_all(self) -> None:
-        self._ticks, self._accepts_all = {}, True
+        self._ticks = {}
+        self._accepts_all = True
         for box in self.boxes.values():
             box.setChecked(True)
         self.changed.emit()
@@ -234,7 +236,8 @@ class ImportProposalList(_ScrollingPanel):
         return dict(self._ticks)
 
     def forget(self) -> None:
-        self._ticks, self._accepts_all = {}, False
+        self._ticks = {}
+        self._accepts_all = False
 
 
 class ImportChoiceRow(QWidget):

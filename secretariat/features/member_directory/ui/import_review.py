@@ -66,7 +66,8 @@ class ImportLineOption(NamedTuple):
 
 def iter_line_options(line: ImportLine) -> Iterator[ImportLineOption]:
     """Yield the ways to handle an imported line, likeliest first. Keys 1, 2 and 3 follow this order."""
-    duplicate, skip = line.twin, ImportLineOption(MemberImportAction.SKIP, _("Skip this line"))
+    duplicate = line.twin
+    skip = ImportLineOption(MemberImportAction.SKIP, _("Skip this line"))
     if duplicate is not None and duplicate.party_id is not None:
         details = (_("No. {number}", number=duplicate.number) if duplicate.number else "", duplicate.place)
         evidence = sorted(duplicate.evidence, key=lambda item: item[0])[:_MAX_EVIDENCE]  # differences first
@@ -351,7 +352,8 @@ class ImportReviewStep(QWidget):
         right.setMaximumWidth(theme.current().px(376))
         self.question = ImportDuesPrompt(context)
         self.question.answered.connect(self.dues_answered)
-        self.rates, self.proposals = ImportRateQuestions(), ImportProposalList()
+        self.rates = ImportRateQuestions()
+        self.proposals = ImportProposalList()
         self.season = ImportSeasonQuestions()
         self.season.changed.connect(self.answers_changed)
         self.values = ValueQuestionList()
@@ -423,7 +425,8 @@ class ImportReviewStep(QWidget):
             answer: Whether to record the dues payments, or None if not answered yet.
         """
         before = self.view.current_row()
-        self.report, self._choices = report, dict(choices or {})
+        self.report = report
+        self._choices = dict(choices or {})
         self.question.show_question(report.payments, answer)
         self.values.set_questions(report.value_questions)
         self.proposals.show_proposals(report.proposals)

@@ -75,7 +75,8 @@ class MemberImportFileStep(QWidget):
 def read_clipboard_table() -> bytes:
     """Return the table on the clipboard as encoded text or HTML, or ``b""`` if there is none."""
     data = QGuiApplication.clipboard().mimeData()
-    text, html = data.text(), data.html()
+    text = data.text()
+    html = data.html()
     if "\t" not in text and "<table" in html.lower():
         return html.encode()
     return convert_pasted_list(text).encode()
@@ -114,7 +115,8 @@ class MemberImportWizard(ModalDialog):
 
     def __init__(self, window: QWidget, context: UiContext, payers: tuple[str, ...] = ()) -> None:
         super().__init__(window, _("Add the members who ordered") if payers else _("Import members"), size=_SIZE)
-        self.context, self._payers = context, payers
+        self.context = context
+        self._payers = payers
         self.source: MemberImportSource | None = None
         self.job: Job | None = None
         self._path: Path | bytes | None = None
@@ -190,7 +192,8 @@ class MemberImportWizard(ModalDialog):
 
     def _read_source(self, path: Path | bytes, on_done: Callable[[MemberImportSource], None], **options: Any) -> None:
         self._path = path
-        imports, options = self._import_service(), options | {"payers": self._payers}
+        imports = self._import_service()
+        options = options | {"payers": self._payers}
         title = _("Reading “{file}”", file=path.name) if isinstance(path, Path) else _("Reading the copied cells")
         self._run_job(lambda progress: imports.read_source(path, progress=progress, **options), on_done, title)
 
@@ -213,7 +216,8 @@ class MemberImportWizard(ModalDialog):
         self._refresh()
 
     def _show_columns(self, source: MemberImportSource) -> None:
-        self.source, self._line_choices = source, {}
+        self.source = source
+        self._line_choices = {}
         self.review_step.forget_answers()
         self.columns_step.show_source(source)
         self._show_step(COLUMNS)
@@ -224,7 +228,9 @@ class MemberImportWizard(ModalDialog):
 
     def check_lines(self, choices: Mapping[int, MemberImportAction] | None = None) -> None:
         """Compare each line with the existing members and show the review, applying earlier ``choices``."""
-        source, mapping, imports = self.source, self.columns_step.mapping(), self._import_service()
+        source = self.source
+        mapping = self.columns_step.mapping()
+        imports = self._import_service()
         answers = self.review_step.answers()
 
         def show(report: ImportReport) -> None:
@@ -247,8 +253,11 @@ class MemberImportWizard(ModalDialog):
 
     def _recheck_quietly(self) -> None:
         """Preview the import with the new answers, while the user goes on ticking and typing."""
-        source, mapping, imports = self.source, self.columns_step.mapping(), self._import_service()
-        choices, answers = self.review_step.choices(), self.review_step.answers()
+        source = self.source
+        mapping = self.columns_step.mapping()
+        imports = self._import_service()
+        choices = self.review_step.choices()
+        answers = self.review_step.answers()
 
         def show(report: ImportReport) -> None:
             if (choices, answers) == (self.review_step.choices(), self.review_step.answers()) and source is self.source:
@@ -269,8 +278,11 @@ class MemberImportWizard(ModalDialog):
 
     def _recompute_line(self, key: int) -> None:
         """Recompute the outcome of one line in the background, without blocking further choices."""
-        source, mapping, imports = self.source, self.columns_step.mapping(), self._import_service()
-        choices, answers = self.review_step.choices(), self.review_step.answers()
+        source = self.source
+        mapping = self.columns_step.mapping()
+        imports = self._import_service()
+        choices = self.review_step.choices()
+        answers = self.review_step.answers()
         assert source is not None
 
         def compare(progress: Progress) -> ImportLine:
@@ -281,7 +293,8 @@ class MemberImportWizard(ModalDialog):
 
     def run_import(self) -> None:
         """Import the members as one undoable action, skipping undecided lines."""
-        source, imports = self.source, self._import_service()
+        source = self.source
+        imports = self._import_service()
         if source is None:
             return
         if self.review_step.needs_dues_answer:  # never record or drop payments without an explicit answer
@@ -376,7 +389,8 @@ class MemberImportWizard(ModalDialog):
         self._refresh()
 
     def _on_error(self, error: UserError) -> None:
-        is_guess, self._are_tickets = isinstance(error, NotMemberListError), isinstance(error, TicketListError)
+        is_guess = isinstance(error, NotMemberListError)
+        self._are_tickets = isinstance(error, TicketListError)
         has_place = isinstance(self._path, Path) and (self._are_tickets or "bank" in self.context.features)
         if has_place and (error.message == STATEMENT_NOT_LIST_MESSAGE or (is_guess and self._is_kind_unknown)):
             self._import_elsewhere()

@@ -67,9 +67,17 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.inspector_items import EntryList, FactButton, ListEntry, PillFlow
 from secretariat.ui.widgets.layout_containers import Inspector, SidePanelSection
 
-WIDTH, WIDE_WIDTH, _UNLIMITED_SIZE = 376, 440, 16_777_215
-_LEFT_COLUMN_WIDTH, _LOW_HEIGHT = 332, 520  # below this height the journal's strip is hidden
-_DUES_SHOWN, _ATTENDED_SHOWN, _DOMAINS_SHOWN, _MESSAGES_SHOWN, _TASKS_SHOWN = 3, 4, 3, 4, 6
+WIDTH = 376
+WIDE_WIDTH = 440
+_UNLIMITED_SIZE = 16_777_215
+# below this height the journal's strip is hidden
+_LEFT_COLUMN_WIDTH = 332
+_LOW_HEIGHT = 520
+_DUES_SHOWN = 3
+_ATTENDED_SHOWN = 4
+_DOMAINS_SHOWN = 3
+_MESSAGES_SHOWN = 4
+_TASKS_SHOWN = 6
 
 
 class MemberInspector(Inspector):
@@ -98,7 +106,8 @@ class MemberInspector(Inspector):
 
     def __init__(self, page: Page) -> None:
         super().__init__(WIDTH)
-        self._page, self.is_large = page, False
+        self._page = page
+        self.is_large = False
         self.panel.head.setContentsMargins(12, 2, 12, 2)
         self.record: FullMemberRecord | None = None
         self.setting: MemberPageSettings = build_default_page_settings(page.context.member_kind)
@@ -138,7 +147,9 @@ class MemberInspector(Inspector):
         self.paid.hide()
         self.more = icon_button("more", _("More actions"), on=self._open_menu, kind="secondary", compact=True)
         self.identity = MemberHeader(self.edit, self.email, self.payment, self.paid, self.more)
-        self.name, self.unfinished, self.pinned_box = self.identity.name, MemberDraftList(), PinnedNoteBox(self._page)
+        self.name = self.identity.name
+        self.unfinished = MemberDraftList()
+        self.pinned_box = PinnedNoteBox(self._page)
         self.phone = PhoneSuggestionPanel(self.save_phone_requested.emit)
         self._first = wrap_layout(column(self.unfinished, self.pinned_box, self.phone, margins=(16, 0, 16, 10)))
         self.tasks = TaskList(self._page, most=_TASKS_SHOWN)
@@ -150,9 +161,11 @@ class MemberInspector(Inspector):
         self.pinned_box.hide()
 
     def _build_columns(self) -> None:
-        self.composer, self._band = NoteComposer(self._page.context), column(spacing=0)
+        self.composer = NoteComposer(self._page.context)
+        self._band = column(spacing=0)
         self._composer_row = row(self.composer)
-        self._rule, self._right = divider_line(), column(self._composer_row, spacing=8)
+        self._rule = divider_line()
+        self._right = column(self._composer_row, spacing=8)
         self._columns_layout = QBoxLayout(QBoxLayout.Direction.TopToBottom)
         panel_layout = self.panel.layout()
         assert isinstance(panel_layout, QBoxLayout)
@@ -175,13 +188,13 @@ class MemberInspector(Inspector):
         return pane
 
     def _build_contact_details(self) -> None:
-        self._address, self._phone, self._website = FactButton("pin"), FactButton("phone"), FactButton("globe")
+        self._address = FactButton("pin")
+        self._phone = FactButton("phone")
+        self._website = FactButton("globe")
         self._mobile = FactButton("phone")
-        self._mail, self._identifier, self._represents = (
-            FactButton("mail"),
-            FactButton("building"),
-            FactButton("people"),
-        )
+        self._mail = FactButton("mail")
+        self._identifier = FactButton("building")
+        self._represents = FactButton("people")
         for fact in (self._address, self._phone, self._mobile, self.identity.phone, self._identifier, self._website):
             fact.clicked.connect(self._build_copy_handler(fact))
         self._mail.clicked.connect(lambda _checked=False: self.address_clicked.emit())
@@ -212,7 +225,8 @@ class MemberInspector(Inspector):
         )
         contacts.add(self._people, self._no_contact)
         self.contacts_section = self._add_section(contacts)
-        self.relatives, family = EntryList(), SidePanelSection(_("Family"))
+        self.relatives = EntryList()
+        family = SidePanelSection(_("Family"))
         self.no_guardian = button(
             _("Name the legal guardian…"), "link", compact=True, on=self.edit_requested.emit, needs=Permission.COMMON
         )
@@ -223,7 +237,8 @@ class MemberInspector(Inspector):
             _("Custom fields"), link=_("Choose"), on_link=lambda: self._page.context.go_to(CustomFieldsRoute())
         )
         fields.add(self.fields)
-        self.history, self._no_history = EntryList(), label(_("Nothing yet."), "small")
+        self.history = EntryList()
+        self._no_history = label(_("Nothing yet."), "small")
         history = SidePanelSection(_("History"), link=_("See all"), on_link=self.enlarge_requested.emit)
         history.add(self.history, self._no_history)
         if self.setting.member_kind.has_organisations:
@@ -232,7 +247,8 @@ class MemberInspector(Inspector):
         else:
             self._fields_part = self._add_section(fields)
             self._narrow_only_sections.append(self._add_section(history))
-        self._domains, domains = PillFlow(), SidePanelSection(_("Domains of competence"))
+        self._domains = PillFlow()
+        domains = SidePanelSection(_("Domains of competence"))
         domains.add(self._domains)
         self._domains_section = self._add_section(domains)
 
@@ -298,11 +314,14 @@ class MemberInspector(Inspector):
 
     def set_record(self, record: FullMemberRecord, setting: MemberPageSettings) -> None:
         """Show a member, keeping the scroll position."""
-        member, detail, today = record.overview, record.overview.detail, setting.today
+        member = record.overview
+        detail = record.overview.detail
+        today = setting.today
         if self.record is None or self.record.overview.detail.id != detail.id:
             self.tasks.reset()
             self.pinned_box.tasks.reset()
-        self.record, self.setting = record, setting
+        self.record = record
+        self.setting = setting
         self._contacts = tuple(contact for contact in detail.contacts if contact.is_present(today))
         self.composer.set_party(detail.id, detail.name, is_archived=detail.is_archived)
         self.composer.set_contacts(self._contacts)
@@ -354,7 +373,8 @@ class MemberInspector(Inspector):
         self._family_section.setVisible(self.setting.member_kind.has_persons and (bool(entries) or lacks_guardian))
 
     def _show_recent_activity(self, record: FullMemberRecord) -> None:
-        member, today = record.overview, self.setting.today
+        member = record.overview
+        today = self.setting.today
         self._latest = add_delivery_status(select_recent_history(record), self.setting)
         self.history.set_entries([build_history_entry(journal_line, today) for journal_line in self._latest])
         for index, entry_widget in enumerate(self.history.lines()):
@@ -478,9 +498,12 @@ class FeatureSection(QWidget):
 
     def __init__(self, record: QWidget, context: UiContext, section: MemberRecordSection) -> None:
         super().__init__()
-        self._context, self._load, self.party_id = context, section.load, 0
+        self._context = context
+        self._load = section.load
+        self.party_id = 0
         self._routes: Sequence[Route] = ()
-        self.entries, body = EntryList(), SidePanelSection(_(section.title))
+        self.entries = EntryList()
+        body = SidePanelSection(_(section.title))
         body.add(self.entries)
         self.setLayout(column(divider_line(), body, spacing=0))
         self._live = LiveQuery(record, context)  # owned by the record, because this widget is hidden while empty

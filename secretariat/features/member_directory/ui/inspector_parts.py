@@ -69,10 +69,12 @@ class MemberHeader(Panel):
         self._avatar = Avatar("", 48, square=True)
         self.photo = PhotoButton()
         self.photo.hide()
-        self.name, self._short_name = label("", "title", wrap=True), ElidedLabel("", "title")
+        self.name = label("", "title", wrap=True)
+        self._short_name = ElidedLabel("", "title")
         self.name.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
         self._short_name.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Fixed)
-        self._facts, self.pills = ElidedLabel("", "small"), PillFlow()
+        self._facts = ElidedLabel("", "small")
+        self.pills = PillFlow()
         self._title = row(self.name, self._short_name, spacing=12)
         self.phone = FactButton("phone")
         names = column(self._title, self._facts, self.phone, spacing=2)
@@ -94,7 +96,8 @@ class MemberHeader(Panel):
 
     def set_member(self, member: MemberOverview, setting: MemberPageSettings, *, is_large: bool) -> None:
         """Show the name, key facts and status pills of a member."""
-        detail, membership = member.detail, member.detail.membership
+        detail = member.detail
+        membership = member.detail.membership
         self._avatar.set_name(detail.name)
         self._avatar.setVisible(detail.kind is not PartyKind.PERSON)
         self.photo.setVisible(detail.kind is PartyKind.PERSON)
@@ -320,7 +323,8 @@ class PhoneSuggestionPanel(Panel):
 
     def __init__(self, add: Callable[[], object]) -> None:
         super().__init__("soft", margins=(12, 8, 8, 4), spacing=0)
-        self._message, self.add_button = label("", "small", wrap=True), button("", "link", compact=True, on=add)
+        self._message = label("", "small", wrap=True)
+        self.add_button = button("", "link", compact=True, on=add)
         self.add(self._message, (self.add_button, Qt.AlignmentFlag.AlignRight))
         self.hide()
 
@@ -368,7 +372,8 @@ class CustomFieldValuesPanel(QWidget):
         show_added_widgets(self._grid)
 
 
-_MAX_LINES, _MAX_CHARS = 5, 260
+_MAX_LINES = 5
+_MAX_CHARS = 260
 
 
 class PinnedNoteBox(Panel):
@@ -380,10 +385,12 @@ class PinnedNoteBox(Panel):
     def __init__(self, page: Page) -> None:
         super().__init__("soft", margins=(8, 6), spacing=4)
         self._pinned: MemberTimelineEntry | None = None
-        self._is_expanded, self._byline = False, ""
+        self._is_expanded = False
+        self._byline = ""
         self.note = CaptionedTextButton(_("Change the note"), column(1, ThemedIcon("note"), None, spacing=0))
         self.expand_button = button(_("See all"), "link", on=self._expand, compact=True)
-        self._rule, self.tasks = divider_line(), TaskList(page, most=1)
+        self._rule = divider_line()
+        self.tasks = TaskList(page, most=1)
         self.add(self.note, (self.expand_button, Qt.AlignmentFlag.AlignRight), self._rule, self.tasks)
 
     def set_record(self, record: FullMemberRecord, today: date, *, is_large: bool) -> None:

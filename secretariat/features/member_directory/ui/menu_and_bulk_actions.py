@@ -46,7 +46,9 @@ class MemberActions(QObject):
 
     def __init__(self, page: BaseMembersPage, filtering: MemberFilterController, notes: MemberNotesController) -> None:
         super().__init__(page)
-        self.page, self._filtering, self._notes = page, filtering, notes
+        self.page = page
+        self._filtering = filtering
+        self._notes = notes
         self._has_organisations = page.context.member_kind.has_organisations
 
     # Menus and bulk bar
@@ -196,7 +198,8 @@ class MemberActions(QObject):
             open_employer_change_dialog,
         )
 
-        page, today = self.page, self.page.context.today()
+        page = self.page
+        today = self.page.context.today()
         contacts = page.member.detail.contacts if page.member is not None and page.member.detail.id == row.id else ()
         if present := [contact for contact in contacts if contact.is_present(today)]:
             employer_menu = menu.addMenu(_("A contact changes employer"))
@@ -279,7 +282,8 @@ class MemberActions(QObject):
 
     @needs(Permission.COMMON)
     def group_into_household(self) -> None:
-        ids, members = [row.id for row in self._selected_rows()], self.page.app.members
+        ids = [row.id for row in self._selected_rows()]
+        members = self.page.app.members
         act(self.page.context, lambda _progress: members.group_into_household(ids))
 
     @needs(Permission.COMMON)
@@ -321,7 +325,8 @@ class MemberActions(QObject):
         """Show the record of a person linked to the current member, or edit the details of one who is no member."""
         from secretariat.features.member_directory.ui.household_and_guardian import open_guardian_dialog
 
-        page, members = self.page, self.page.app.members
+        page = self.page
+        members = self.page.app.members
         act(
             page.context,
             lambda _progress: members.member(party_id),
@@ -458,7 +463,9 @@ class MemberActions(QObject):
 
     def export_records(self, rows: Sequence[MemberRow]) -> None:
         """Ask for a file and export the members' complete records, as a table or as vCards."""
-        context, directory, ids = self.page.context, self.page.app.overview, {row.id for row in rows}
+        context = self.page.context
+        directory = self.page.app.overview
+        ids = {row.id for row in rows}
         name = safe_file_name(_("Members") + f" {context.today().isoformat()}.xlsx")
         kinds = (*get_spreadsheet_file_types(), (_("vCard contacts"), "*.vcf"))
         target = context.ask_save(self.page, _("Export full records"), name, kinds)

@@ -16,7 +16,9 @@ from secretariat.ui.widgets.basic_controls import ThemedIcon, button, column, la
 from secretariat.ui.widgets.layout_containers import Panel
 
 _MAX_ROWS = 30
-_NAME_WIDTH, _INDENT = 140, 26  # pixels; the indent is the width of a radio button
+# pixels; the indent is the width of a radio button
+_NAME_WIDTH = 140
+_INDENT = 26
 _TOP = Qt.AlignmentFlag.AlignTop
 
 
@@ -65,7 +67,8 @@ class DuplicateDueBox(Panel):
 
     def __init__(self, duplicate: DuplicateDues, comparison: MergePreview, chosen: Collection[int]) -> None:
         super().__init__("soft", margins=(12, 10, 12, 10), spacing=6)
-        self._duplicate, self._currency = duplicate, comparison.currency
+        self._duplicate = duplicate
+        self._currency = comparison.currency
         self.is_chosen = any(due.id in chosen for due in duplicate.calls)
         one, other = (format_money(due.amount, comparison.currency) for due in duplicate.calls)
         if one == other:

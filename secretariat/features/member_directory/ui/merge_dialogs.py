@@ -110,7 +110,8 @@ class MergeValueButton(QAbstractButton):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint the rounded frame, highlighted and ticked if the value is chosen."""
-        current_theme, painter = theme.current(), QPainter(self)
+        current_theme = theme.current()
+        painter = QPainter(self)
         width = 2 if self.hasFocus() else 1
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         edge = "focus" if self.hasFocus() else "accent" if self.isChecked() else "border"
@@ -258,7 +259,9 @@ class MergeDialog(ModalDialog):
     ) -> None:
         titles = N_("Merge the two records of this person"), N_("Merge the two records of this organisation")
         super().__init__(page, _(titles[not comparison.is_person]), size=QSize(1224, 640))
-        self._page, self._then, self.comparison = page, then, comparison
+        self._page = page
+        self._then = then
+        self.comparison = comparison
         self.field_chooser = MergeFieldChooser(comparison, {})
         self.duplicate_due_boxes: list[DuplicateDueBox] = []
         self.swap = button(
@@ -285,10 +288,8 @@ class MergeDialog(ModalDialog):
         self._headers = column(margins=(26, 12, 20, 8))
         self._left = Panel("surface", margins=(26, 2, 20, 12))
         self._right = Panel("surface", margins=(16, 14, 14, 12))
-        left, right = (
-            wrap_layout(column(self._headers, (ScrollColumn(self._left), 1), spacing=0)),
-            ScrollColumn(self._right),
-        )
+        left = wrap_layout(column(self._headers, (ScrollColumn(self._left), 1), spacing=0))
+        right = ScrollColumn(self._right)
         for part in (left, right):
             part.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Expanding)
         right.setMinimumWidth(theme.current().px(326))
@@ -331,7 +332,9 @@ class MergeDialog(ModalDialog):
                 self.problems.show_message(_("One of these records has just changed. Check them again."))
 
     def _show_comparison(self, comparison: MergePreview) -> None:
-        self.comparison, before, had_focus = comparison, self.field_chooser, self.focusWidget() is not self.swap
+        self.comparison = comparison
+        before = self.field_chooser
+        had_focus = self.focusWidget() is not self.swap
         chosen = {box.kept_due_id for box in self.duplicate_due_boxes if box.is_chosen}
         self.field_chooser = MergeFieldChooser(comparison, before.chosen, shows_same=not before.same.isHidden())
         self.duplicate_due_boxes = [
@@ -378,7 +381,9 @@ class MergeDialog(ModalDialog):
         """Merge the two records with the selected values."""
         if self._repeat_guard.isActive():
             return
-        kept, absorbed, service = self.comparison.kept, self.comparison.absorbed, self._page.app.merge
+        kept = self.comparison.kept
+        absorbed = self.comparison.absorbed
+        service = self._page.app.merge
         command = MergeRecords(
             kept_id=kept.id,
             absorbed_id=absorbed.id,
@@ -390,7 +395,8 @@ class MergeDialog(ModalDialog):
 
     @needs(Permission.COMMON)
     def _mark_distinct(self) -> None:
-        service, comparison = self._page.app.merge, self.comparison
+        service = self._page.app.merge
+        comparison = self.comparison
         self._run_action(lambda: service.mark_not_duplicates(comparison.kept.id, comparison.absorbed.id))
 
     def _run_action(self, work: Callable[[], object]) -> None:
@@ -428,7 +434,8 @@ def open_merge_dialog(
 
     If one is a person and the other an organisation, offer to make the person a contact instead.
     """
-    service, context = page.app.merge, page.context
+    service = page.app.merge
+    context = page.context
 
     def attach() -> None:
         from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import open_become_contact_dialog
@@ -492,7 +499,8 @@ class MergeTargetPicker(ModalDialog):
 
     def __init__(self, page: BaseMembersPage, member: MemberRow, similar_ids: Collection[int]) -> None:
         super().__init__(page, _("Merge {name} with…", name=member.name), size=QSize(720, 480))
-        self._page, self._member = page, member
+        self._page = page
+        self._member = member
         columns = (
             TableColumn(
                 key="number",
@@ -582,7 +590,8 @@ class UnmergeDialog(ModalDialog):
             else ""
         )
         super().__init__(page, _("Separate {name}", name=merge.name), subtitle, size=QSize(600, 480))
-        self._page, self._merge = page, merge
+        self._page = page
+        self._merge = merge
         lines = Panel("surface", margins=(0, 0, 8, 0), spacing=8)
         for title, part in preview.sections:
             lines.add(label(title, "strong"), *map(ConsequenceLine, part), 6)
@@ -599,7 +608,9 @@ class UnmergeDialog(ModalDialog):
     @needs(Permission.SECRETARIAT)
     def submit(self) -> None:
         """Undo the merge of the two records."""
-        context, service, merge_id = self._page.context, self._page.app.merge, self._merge.id
+        context = self._page.context
+        service = self._page.app.merge
+        merge_id = self._merge.id
         act(context, lambda _progress: service.unmerge(merge_id), on_done=self._on_done, on_refused=self._on_error)
 
     def _on_done(self, _result: object) -> None:

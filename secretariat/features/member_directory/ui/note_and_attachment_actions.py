@@ -48,7 +48,9 @@ class MemberNotesController(QObject):
     def __init__(self, page: BaseMembersPage, layout: MembersPageLayout) -> None:
         super().__init__(page)
         self._layout = layout
-        self._page, self._context, self._inspector = page, page.context, page.inspector
+        self._page = page
+        self._context = page.context
+        self._inspector = page.inspector
         self._pending_route: MemberRoute | None = None  # kept until the member's record is loaded
         self._type_ahead = KeystrokeBuffer(page)
         self.drop_overlay = FileDropOverlay(page.inspector, self._writable_member_name, self.attach_files)
@@ -82,7 +84,8 @@ class MemberNotesController(QObject):
 
         Routes to a history line or to personal details wait for ``record``. A call note is focused at once.
         """
-        route, inspector = self._pending_route, self._inspector
+        route = self._pending_route
+        inspector = self._inspector
         if route is None or inspector.composer.party_id != route.party_id:
             if record:  # the route's member is not in the list
                 self._pending_route = None
@@ -125,7 +128,8 @@ class MemberNotesController(QObject):
 
     def start_note(self) -> bool:
         """Focus the note composer of the current member (Ctrl+J). Return False if there is no member."""
-        page, composer = self._page, self._inspector.composer
+        page = self._page
+        composer = self._inspector.composer
         if composer.party_id is None:
             return False
         self._layout.editing.close_keeping()
@@ -145,7 +149,8 @@ class MemberNotesController(QObject):
         ``survivors`` maps absorbed ids to kept ids.
         """
         composer = self._inspector.composer
-        kept_id, is_typing = survivors.get(composer.party_id or 0), self._page.focusWidget() is composer.text
+        kept_id = survivors.get(composer.party_id or 0)
+        is_typing = self._page.focusWidget() is composer.text
         composer.move_merged_drafts(survivors)
         yield
         if kept_id and is_typing:
@@ -154,7 +159,8 @@ class MemberNotesController(QObject):
 
     def edit_focused_item(self) -> bool:
         """Edit the focused note or task (F2). Return False if the focus is on neither."""
-        focused, inspector = QApplication.focusWidget(), self._inspector
+        focused = QApplication.focusWidget()
+        inspector = self._inspector
         if focused is inspector.pinned_box.note:
             self._edit_pinned()
             return True
@@ -182,7 +188,9 @@ class MemberNotesController(QObject):
     def build_line_actions(self, line: MemberTimelineEntry) -> list[JournalLineAction]:
         """Return the actions of a history line, except Open, as ``(text, icon name, callback)``."""
         actions: list[JournalLineAction] = []
-        note, task, record = line.note, line.task, self._inspector.record
+        note = line.note
+        task = line.task
+        record = self._inspector.record
         if line.files and note is not None:
             actions.append((_("Open in the mail program"), "mail", partial(self._open_file, line.files[0])))
         elif line.files:
@@ -220,7 +228,9 @@ class MemberNotesController(QObject):
     @needs(Permission.COMMON)
     def remove(self, line: MemberTimelineEntry) -> None:
         """Delete the note, completed task or file of a history line. Can be undone."""
-        note, task, files = line.note, line.task, line.files
+        note = line.note
+        task = line.task
+        files = line.files
         if not self._writable_member_name():
             self._context.notify(self._inspector.composer.text.placeholderText(), kind="refused")
         elif note is not None:
@@ -256,7 +266,8 @@ class MemberNotesController(QObject):
 
     def _writable_member_name(self) -> str:
         """Return the displayed member's name, or "" if nothing can be added to the record."""
-        member, composer = self._page.member, self._inspector.composer
+        member = self._page.member
+        composer = self._inspector.composer
         return member.detail.name if member and member.detail.id == composer.party_id and composer.is_writable else ""
 
     @needs(Permission.COMMON)
@@ -273,7 +284,8 @@ class MemberNotesController(QObject):
 
         The file's line may have an earlier date than today.
         """
-        notes, composer = self._page.app.notes, self._inspector.composer
+        notes = self._page.app.notes
+        composer = self._inspector.composer
         if (party_id := composer.party_id) is None:
             return
 
@@ -299,7 +311,8 @@ class MemberNotesController(QObject):
         act(self._context, copy, on_done=partial(open_file, self._context), owner=self)
 
     def _save_file(self, file: PartyFileRow) -> None:
-        notes, title = self._page.app.notes, _("Save a copy")
+        notes = self._page.app.notes
+        title = _("Save a copy")
         if target := self._context.ask_save(self._page, title, file.name):
             write_file(
                 self._context,

@@ -96,11 +96,9 @@ class MemberFooterController(QObject):
     def update_counts(self) -> None:
         """Recount the members for the chips and the footer, in the background for a long list."""
         page = self.page
-        rows, visible_rows, matching_rows = (
-            page.model.rows,
-            page.view.shown_rows(),
-            page.model.matching_rows(ignoring="state"),
-        )
+        rows = page.model.rows
+        visible_rows = page.view.shown_rows()
+        matching_rows = page.model.matching_rows(ignoring="state")
         calculate = None if page.editing.is_open else self._calculate
         is_compact = page.page_layout.is_compact
         is_filtered = page.filtering.is_archived or bool(page.filtering.collect_active_criteria())
@@ -162,7 +160,8 @@ def update_members_empty_state(page: MembersPage) -> None:
         )
         return
     typed = page.toolbar.search.text().strip()
-    state, filters_text = page.toolbar.chips.current(), page.filtering.format_active_filters()
+    state = page.toolbar.chips.current()
+    filters_text = page.filtering.format_active_filters()
     title = _("No member found for “{text}”", text=typed) if typed else _("No members in this list")
     former = sum(1 for row in page.model.matching_rows(ignoring="state") if get_member_group(row) == FORMER)
     if filters_text:
@@ -193,7 +192,9 @@ def list_member_drafts(page: MembersPage) -> list[DraftAction]:
     """Return the displayed member's unsaved drafts as ``(label, callback that resumes it)``."""
     if page.member is None:
         return []
-    detail, actions, draft_names = page.member.detail, page.actions_, page.context.drafts.names()
+    detail = page.member.detail
+    actions = page.actions_
+    draft_names = page.context.drafts.names()
     drafts: dict[str, DraftAction] = {
         f"member:{detail.id}": (_("Draft: changes to the record"), page.edit_record),
         f"contact:new:{detail.id}": (_("Draft: new contact"), actions.add_contact),
@@ -208,7 +209,8 @@ def list_member_drafts(page: MembersPage) -> list[DraftAction]:
     return [draft for name, draft in drafts.items() if name in draft_names]
 
 
-_FOLLOW_MS, _COUNT_MS = 80, 60
+_FOLLOW_MS = 80
+_COUNT_MS = 60
 
 
 class MembersPage(BaseMembersPage):
@@ -259,7 +261,10 @@ class MembersPage(BaseMembersPage):
         self.left.setLayout(column((self.lists, 1), divider_line(), self.foot, spacing=0))
 
     def _connect(self) -> None:
-        toolbar, view, inspector, actions = self.toolbar, self.view, self.inspector, self.actions_
+        toolbar = self.toolbar
+        view = self.view
+        inspector = self.inspector
+        actions = self.actions_
         filtering = self.filtering
         toolbar.search.searched.connect(filtering.search)
         toolbar.search.list_focus_requested.connect(view.setFocus)
@@ -458,7 +463,8 @@ class MembersPage(BaseMembersPage):
         self.toolbar.set_territory(data.setting.territory)
         self.filtering.refresh_filters(data.rows)
         self.page_layout.update_layout(keeps_panel=not first)
-        wanted, self._wanted_id = data.survivors.get(self._wanted_id or 0, self._wanted_id), None
+        wanted = data.survivors.get(self._wanted_id or 0, self._wanted_id)
+        self._wanted_id = None
         if wanted is not None and (
             self.filtering.is_archived or any(wanted in (row.id, row.guardian_id) for row in data.rows)
         ):
@@ -504,7 +510,8 @@ class MembersPage(BaseMembersPage):
         )
 
     def _on_record_loaded(self, record: FullMemberRecord) -> None:
-        row, member = self.view.current_row(), record.overview
+        row = self.view.current_row()
+        member = record.overview
         if row is None or row.id != member.detail.id:
             return
         self.member = member

@@ -45,7 +45,8 @@ class MemberEditorController(QObject):
 
     def __init__(self, page: BaseMembersPage, layout: MembersPageLayout) -> None:
         super().__init__(page)
-        self.page, self._layout = page, layout
+        self.page = page
+        self._layout = layout
         self.editor: MemberEditor | None = None
         self.columns_before: dict[str, Any] | None = None
         self._name = ""
@@ -136,7 +137,8 @@ class MemberEditorController(QObject):
             return boxes
         if not data.setting.member_kind.has_organisations:
             return {}
-        organisation, person = pgettext("kind", "Organisation"), _("Person")
+        organisation = pgettext("kind", "Organisation")
+        person = _("Person")
         kinds = ((PartyKind.ORGANISATION.value, organisation), (PartyKind.PERSON.value, person))
         segment = SegmentedControl(kinds, name=_("Member type"))
         segment.choose(data.kind.value)
@@ -177,7 +179,8 @@ class MemberEditorController(QObject):
         page.activate()
 
     def _remove_editor(self) -> None:
-        editor, self.editor = self.editor, None
+        editor = self.editor
+        self.editor = None
         if editor is not None:
             editor.hide()
             editor.setParent(None)
@@ -196,7 +199,8 @@ class MemberEditorController(QObject):
     # Saving
 
     def _save(self, command: AddMember | EditMember) -> None:
-        editor, app = self.editor, self.page.app
+        editor = self.editor
+        app = self.page.app
         if editor is None:
             return
         headcount = build_headcount_command(editor.data, editor.form.values())
@@ -232,7 +236,8 @@ class MemberEditorController(QObject):
             return
         if isinstance(error, StaleRecordError) and editor.data.detail is not None:
             editor.keep_draft()
-            party_id, app = editor.data.detail.id, self.page.app
+            party_id = editor.data.detail.id
+            app = self.page.app
             act(
                 self.page.context,
                 lambda _progress: load_member_editor_data(app, party_id),
@@ -273,7 +278,9 @@ class MemberEditorController(QObject):
             editor.submit()
 
 
-_LIST_WIDTH, _RECORD_WIDTH = 410, 880  # list width beside an enlarged record; minimum record width
+# list width beside an enlarged record; minimum record width
+_LIST_WIDTH = 410
+_RECORD_WIDTH = 880
 
 
 class MembersPageLayout(QObject):
@@ -328,7 +335,8 @@ class MembersPageLayout(QObject):
         columns = build_member_columns(lambda: page.setting)
         if self.editing.is_open:
             return
-        saved_columns, self._saved_columns = self._saved_columns, None
+        saved_columns = self._saved_columns
+        self._saved_columns = None
         if [spec.title() for spec in columns] == [spec.title() for spec in page.model.columns]:
             return
         was_compact = self.is_compact
@@ -343,7 +351,8 @@ class MembersPageLayout(QObject):
 
     def open_panel(self, *, focus: bool = False) -> None:
         """Show the inspector. With ``focus``, also focus its Edit button."""
-        self._is_panel_wanted, self._is_temporarily_hidden = True, False
+        self._is_panel_wanted = True
+        self._is_temporarily_hidden = False
         if not self.editing.is_open:
             self._show_panel()
         if focus and not self.editing.is_open:
@@ -354,7 +363,8 @@ class MembersPageLayout(QObject):
         self.open_panel()
         view = self._page.view
         if (rect := view.visualRect(view.currentIndex())).bottom() > view.viewport().height() - 2 * rect.height():
-            bar, scroll_x = view.horizontalScrollBar(), view.horizontalScrollBar().value()
+            bar = view.horizontalScrollBar()
+            scroll_x = view.horizontalScrollBar().value()
             view.scrollTo(view.currentIndex(), view.ScrollHint.PositionAtCenter)
             bar.setValue(scroll_x)
 
@@ -421,7 +431,8 @@ class MembersPageLayout(QObject):
 
     def _full_columns_state(self) -> dict[str, Any]:
         """Return the column state from before compact mode with the current sort, or ``{}`` if not compact."""
-        before, now = self._columns_before, self._page.view.columns_state()
+        before = self._columns_before
+        now = self._page.view.columns_state()
         return {**before, "sort": now.get("sort", [])} if before else {}
 
     def _hide_panel(self) -> None:

@@ -27,7 +27,8 @@ DoneCallback = Callable[[], Any] | None
 
 def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
     """Open the dialog that changes a member's state as of a date, which may be in the future."""
-    app, today = page.app, page.setting.today
+    app = page.app
+    today = page.setting.today
     form = FormWidget(page.context)
     possible = [
         (state, _(STATE_LABELS[state]))
@@ -75,7 +76,8 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
 
 def open_departure_dialog(page: BaseMembersPage, rows: Sequence[MemberRow]) -> FormDialog:
     """Open the dialog that records the resignation of members in one step."""
-    setting, ids = page.setting, tuple(row.id for row in rows)
+    setting = page.setting
+    ids = tuple(row.id for row in rows)
     form = FormWidget(page.context)
     form.add_date("since", _("Left on"), setting.today, tense=DateTense.EITHER, span=6, required=True)
     if not setting.member_kind.has_organisations:
@@ -102,7 +104,8 @@ def open_departure_dialog(page: BaseMembersPage, rows: Sequence[MemberRow]) -> F
 
 def open_readmission_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
     """Open the dialog that starts a new membership period for a former member, who keeps the same number."""
-    app, setting = page.app, page.setting
+    app = page.app
+    setting = page.setting
     form = FormWidget(page.context)
     form.add(
         "category_id",
@@ -141,7 +144,8 @@ def open_readmission_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCal
 
 def open_headcount_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
     """Open the dialog that records a member's number of employees on a date. Earlier counts are kept."""
-    app, today = page.app, page.setting.today
+    app = page.app
+    today = page.setting.today
     form = FormWidget(page.context)
     form.add("count", _("Headcount"), build_headcount_edit(), 6, required=True)
     form.add_date("counted_on", _("Headcount on"), today, tense=DateTense.PAST, span=6, required=True)

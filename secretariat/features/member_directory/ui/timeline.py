@@ -29,7 +29,11 @@ from secretariat.ui.widgets.layout_containers import EmptyState, ScrollColumn, m
 
 Index = QModelIndex | QPersistentModelIndex
 PAGE_SIZE = 200
-_LINE_HEIGHT, _HEADING_HEIGHT, _ICON_TILE_SIZE, _MENU_BUTTON_WIDTH, _PADDING = 44, 30, 32, 32, 6
+_LINE_HEIGHT = 44
+_HEADING_HEIGHT = 30
+_ICON_TILE_SIZE = 32
+_MENU_BUTTON_WIDTH = 32
+_PADDING = 6
 _ROOT_INDEX = QModelIndex()
 
 
@@ -55,13 +59,16 @@ class MemberTimelineModel(QAbstractListModel):
     def __init__(self, parent: QListView) -> None:
         super().__init__(parent)
         self.items: list[MemberTimelineEntry | str] = []
-        self.today, self.year_start_month = date.min, 1
+        self.today = date.min
+        self.year_start_month = 1
         self._count = 0
 
     def set_lines(self, lines: Sequence[MemberTimelineEntry], today: date, *, keeps_pages: bool) -> None:
         """Replace the lines; ``keeps_pages`` preserves the number of rows already fetched."""
         self.beginResetModel()
-        self.items, self.today, previous_heading = [], today, ""
+        self.items = []
+        self.today = today
+        previous_heading = ""
         for line in lines:
             heading = _format_heading(line.on, today, self.year_start_month)
             self.items += [line] if heading == previous_heading else [heading, line]
@@ -118,11 +125,14 @@ class _JournalDelegate(QStyledItemDelegate):
         return QSize(100, theme.current().px(_LINE_HEIGHT if self._view.lines.line_at(index) else _HEADING_HEIGHT))
 
     def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: Index) -> None:
-        look, model = theme.current(), self._view.lines
-        rect, line = option.rect.adjusted(_PADDING, 0, -_PADDING, 0), model.line_at(index)
+        look = theme.current()
+        model = self._view.lines
+        rect = option.rect.adjusted(_PADDING, 0, -_PADDING, 0)
+        line = model.line_at(index)
         painter.save()
         if line is None:
-            font, text = look.font("small", 600), str(index.data())
+            font = look.font("small", 600)
+            text = str(index.data())
             draw_elided_text(painter, font, "text2", text, rect)
             end = rect.left() + QFontMetrics(font).horizontalAdvance(text) + 12
             painter.fillRect(end, rect.center().y(), rect.right() - end, 1, look.color("border"))
@@ -133,7 +143,8 @@ class _JournalDelegate(QStyledItemDelegate):
     def _paint_line(
         self, painter: QPainter, option: QStyleOptionViewItem, line: MemberTimelineEntry, rect: QRect
     ) -> None:
-        look, ratio = theme.current(), self._view.devicePixelRatioF()
+        look = theme.current()
+        ratio = self._view.devicePixelRatioF()
         is_current, is_hovered = (
             bool(option.state & flag) for flag in (QStyle.StateFlag.State_Selected, QStyle.StateFlag.State_MouseOver)
         )
@@ -151,7 +162,8 @@ class _JournalDelegate(QStyledItemDelegate):
             tile.topLeft() + QPoint(8, 8),
             icon_pixmap(line.icon, badge_and_gauge_painting.get_tone_text_token(line.tone), 16, ratio),
         )
-        right, small = rect.right(), look.font("small")
+        right = rect.right()
+        small = look.font("small")
         if is_current or is_hovered:
             painter.drawPixmap(right - 20, rect.center().y() - 7, icon_pixmap("more", "text2", 16, ratio))
             right -= _MENU_BUTTON_WIDTH
@@ -159,7 +171,9 @@ class _JournalDelegate(QStyledItemDelegate):
         when = " · ".join(
             filter(None, (_("pinned") if is_pinned else "", format_journal_time(line, self._view.lines.today)))
         )
-        time_width, left, half = QFontMetrics(small).horizontalAdvance(when) + 2, tile.right() + 13, look.px(18)
+        time_width = QFontMetrics(small).horizontalAdvance(when) + 2
+        left = tile.right() + 13
+        half = look.px(18)
         top = rect.center().y() + 1 - (half if line.detail else half // 2)
         draw_elided_text(painter, small, "text2", when, QRect(right - time_width, top, time_width, half))
         draw_elided_text(
@@ -193,10 +207,14 @@ class MemberTimelineView(QListView):
 
     def set_lines(self, lines: Sequence[MemberTimelineEntry], today: date, *, is_same: bool) -> None:
         """Replace the lines, keeping the scroll position and selection if it ``is_same`` journal."""
-        bar, model, current = self.verticalScrollBar(), self.lines, self.current_line()
+        bar = self.verticalScrollBar()
+        model = self.lines
+        current = self.current_line()
         top = self.indexAt(QPoint(1, 1))
         top = top if model.line_at(top) else model.index(top.row() + 1)
-        anchor, offset, scrolled = model.line_at(top), self.visualRect(top).top(), bar.value()
+        anchor = model.line_at(top)
+        offset = self.visualRect(top).top()
+        scrolled = bar.value()
         model.set_lines(lines, today, keeps_pages=is_same)
         if is_same and current is not None:
             self.setCurrentIndex(model.find_index(current.key))
@@ -229,7 +247,9 @@ class MemberTimelineView(QListView):
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         """Open the clicked line, or its menu if the click was on the menu button."""
         super().mouseReleaseEvent(event)
-        position, pressed, self._pressed = event.position().toPoint(), self._pressed, ""
+        position = event.position().toPoint()
+        pressed = self._pressed
+        self._pressed = ""
         if (line := self.lines.line_at(self.indexAt(position))) is None or line.key != pressed:
             return
         if position.x() >= self.viewport().width() - _MENU_BUTTON_WIDTH - _PADDING:
@@ -249,7 +269,8 @@ class MemberTimelineView(QListView):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Open the current line on Enter and request its removal on Delete."""
-        line, is_removal = self.current_line(), event.key() == Qt.Key.Key_Delete
+        line = self.current_line()
+        is_removal = event.key() == Qt.Key.Key_Delete
         if line is None or not (is_removal or event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)):
             super().keyPressEvent(event)
             if event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down):
@@ -270,7 +291,9 @@ class MemberTimelinePane(QWidget):
         super().__init__()
         self._lines: Sequence[MemberTimelineEntry] = ()
         self._search_keys: dict[str, str] = {}
-        self._party_id, self._today, self._is_open = 0, date.min, True
+        self._party_id = 0
+        self._today = date.min
+        self._is_open = True
         self.chips = ChipBar(wraps=True)
         self.chips.add_state(_ALL, _("All"))
         for topic in MemberTimelineTopic:
@@ -290,7 +313,8 @@ class MemberTimelinePane(QWidget):
             needs=Permission.COMMON,
         )
         self.drop_area.setMinimumWidth(1)
-        self.view, self.empty = MemberTimelineView(), EmptyState("note", "", has_help=False)
+        self.view = MemberTimelineView()
+        self.empty = EmptyState("note", "", has_help=False)
         self._pages = make_stack(self.view, ScrollColumn(make_centred_panel(self.empty)))
         top = Qt.AlignmentFlag.AlignTop
         head = row((self.chips, 1), (self.add_file_button, top), (self.search_button, top), spacing=2, margins=(6, 0))
@@ -311,7 +335,10 @@ class MemberTimelinePane(QWidget):
         """
         is_same = party_id == self._party_id
         is_unchanged = is_same and (lines, today) == (self._lines, self._today)
-        self._party_id, self._lines, self._today, self._is_open = party_id, lines, today, is_open
+        self._party_id = party_id
+        self._lines = lines
+        self._today = today
+        self._is_open = is_open
         for part in (self.drop_area, self.add_file_button):
             part.setEnabled(is_open)
         if not is_unchanged:
@@ -343,7 +370,8 @@ class MemberTimelinePane(QWidget):
         self._apply_filters(is_same=False)
 
     def _apply_filters(self, *, is_same: bool) -> None:
-        typed, topic = self.search.text().strip(), self.chips.current()
+        typed = self.search.text().strip()
+        topic = self.chips.current()
         matches = [line for line in self._lines if not typed or matches_search_key(typed, self._get_search_key(line))]
         counts = Counter(line.topic for line in matches)
         self.chips.set_counts(

@@ -51,7 +51,8 @@ def flag_deleted_members(
 
 def _load_deleted_name_keys(session: Session) -> set[str]:
     """Load the name keys of the deleted members that the journal still holds."""
-    entry, change = journal_entry.c, journal_change.c
+    entry = journal_entry.c
+    change = journal_change.c
     query = (
         select(change.table_name, change.first_id, change.before)
         .join(journal_entry, entry.id == change.entry_id)

@@ -65,7 +65,8 @@ def normalize_draft_address(
     if not postcode and splits:
         _keep_first_address(draft, prefix)
         if city and (match := _POSTCODE_AND_CITY.fullmatch(city) or _ABROAD.fullmatch(city)):
-            postcode, city = match[1], match[2]
+            postcode = match[1]
+            city = match[2]
             if (named := _IN_COUNTRY.fullmatch(city)) and len(country := parse_country(named[2])) == 2 < len(named[2]):
                 city = named[1]
                 values.setdefault(f"{prefix}country", country)
@@ -74,7 +75,8 @@ def normalize_draft_address(
         ):
             values[f"{prefix}street"], postcode, town = parts
             city = city or town
-        values[f"{prefix}postcode"], values[f"{prefix}city"] = postcode, city
+        values[f"{prefix}postcode"] = postcode
+        values[f"{prefix}city"] = city
     if (marked := _PREFIXED_POSTCODE.fullmatch(postcode)) and marked[1] in _COUNTRY_PREFIXES:
         postcode = values[f"{prefix}postcode"] = marked[2]
         values.setdefault(f"{prefix}country", _COUNTRY_PREFIXES[marked[1]])
@@ -87,7 +89,8 @@ def normalize_draft_address(
         return
     if len(postcode) > 5 and (match := _POSTCODE_AND_CITY.fullmatch(postcode)):
         post_office = f" {match[2]}" if match[2].upper().startswith("CEDEX") and "CEDEX" not in city.upper() else ""
-        postcode, values[f"{prefix}city"] = match[1], f"{city}{post_office}" if city else match[2]
+        postcode = match[1]
+        values[f"{prefix}city"] = f"{city}{post_office}" if city else match[2]
     try:
         checked = _check_postcode_cached(postcode, territory)
     except UserError as error:
@@ -119,7 +122,9 @@ def _split_address(address: str) -> tuple[str, str, str] | None:
     match = _WHOLE_ADDRESS.fullmatch(address)
     if match is None:
         return None
-    street, postcode, rest = match[1].rstrip(" ,"), match[2], match[3].rstrip(" ,")
+    street = match[1].rstrip(" ,")
+    postcode = match[2]
+    rest = match[3].rstrip(" ,")
     town, _comma, last = rest.rpartition(",")
     if len(parse_country(last)) == 2 and not is_commune(last):
         rest = town

@@ -43,7 +43,8 @@ from secretariat.features.members.rules.field_definitions_and_defaults import (
     PARTY_FACTS,
 )
 
-_CHUNK_SIZE, _DEFERRED_CHUNK_SIZE = 5_000, 250
+_CHUNK_SIZE = 5_000
+_DEFERRED_CHUNK_SIZE = 250
 _EDITABLE_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains"))
 
 
@@ -187,7 +188,8 @@ def apply_member_change(
 
     Raises ``ValidationError``, or an error if the member number is taken or the record was changed meanwhile.
     """
-    current, values = change.current, change.values
+    current = change.current
+    values = change.values
     edited_values = {key: value for key, value in values.items() if key in _EDITABLE_FIELDS}
     if "category" in values:
         edited_values["category_id"] = groups.categories[group_key(values["category"])]

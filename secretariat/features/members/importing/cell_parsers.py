@@ -170,7 +170,8 @@ def has_month_first(cells: Iterable[str]) -> bool:
     The first unambiguous date decides, unless the others show that it was a typo. A single one among many ambiguous
     dates also counts as a typo.
     """
-    count, votes = 0, list[int]()
+    count = 0
+    votes = list[int]()
     for match in filter(None, map(_MONTH_FIRST.match, cells)):
         count += 1
         if (int(match[1]) > 12) != (is_month_first := int(match[2]) > 12):

@@ -110,7 +110,8 @@ def detect_column_mapping(
 
     Unrecognized filled columns are kept as extra information, except technical or redundant ones.
     """
-    rate_keys, custom_names = set(map(build_rate_key, rate_names)), set(map(normalize_header, custom_titles))
+    rate_keys = set(map(build_rate_key, rate_names))
+    custom_names = set(map(normalize_header, custom_titles))
     names = [normalize_header(title) for title in _build_extra_titles(table.headers)]
     exported = _find_exported_columns(table)
     option_roles = {}

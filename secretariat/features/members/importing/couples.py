@@ -43,7 +43,8 @@ def split_couple_line(keys: Sequence[str], cells: Sequence[str], family_first: C
     """
     by_key = dict(zip(keys, cells, strict=True))
     whole_key = next((key for key in WHOLE_NAME_KEYS if by_key.get(key)), "")
-    civility, first_name = by_key.get("civility", ""), by_key.get("first_name", "")
+    civility = by_key.get("civility", "")
+    first_name = by_key.get("first_name", "")
     name = by_key[whole_key] if whole_key else by_key.get("last_name", "")
     if not _AND.search(f"{civility} {first_name} {name}"):
         return None
@@ -52,13 +53,15 @@ def split_couple_line(keys: Sequence[str], cells: Sequence[str], family_first: C
     for text in (civility, first_name, name):
         match = _TWO_CIVILITIES.fullmatch(text)
         if match and is_civility(match[1]) and is_civility(match[2]):
-            civilities, text = (match[1], match[2]), match[3] or ""
+            civilities = (match[1], match[2])
+            text = match[3] or ""
         texts.append(text)
     _civility, first_name, name = texts
     if whole_key or (not first_name and _AND.search(name)):
         names = _split_whole_name(name, is_family_first=whole_key in family_first)
     else:
-        first_names, last_names = _AND.split(first_name), _AND.split(name)
+        first_names = _AND.split(first_name)
+        last_names = _AND.split(name)
         names = [FullName("", first_names[0], last_names[0], "")]
         if len(first_names) == 2 and len(last_names) <= 2:
             names.append(FullName("", first_names[1], last_names[-1], ""))
@@ -94,7 +97,8 @@ def _is_only_first_name(text: str) -> bool:
 def _share_cells(keys: Sequence[str], cells: Sequence[str], names: tuple[FullName, FullName]) -> CoupleLine:
     """Give « Basse / Alto » one value to each person, and copy the other cells unless they are personal."""
     pairs: list[Sequence[str]] = []
-    own_columns, unassigned = set(), []
+    own_columns = set()
+    unassigned = []
     for index, (key, cell) in enumerate(zip(keys, cells, strict=True)):
         if key in FullName._fields:
             pairs.append([getattr(name, key) for name in names])

@@ -39,7 +39,9 @@ class DecidingColumns:
     def __init__(
         self, table: ParsedTable, keys: Sequence[str], answers: ValueAnswers, today: date, file_name: str
     ) -> None:
-        self._table, self._answers, self._today = table, answers, today
+        self._table = table
+        self._answers = answers
+        self._today = today
         self._keys = {index: key for index, key in enumerate(keys) if key in BY_KEY and BY_KEY[key].choices}
         self._status_columns = [
             index
@@ -68,7 +70,8 @@ class DecidingColumns:
 
     def is_opt_out_list(self) -> bool:
         """Return whether the file lists those who unsubscribed, as mailing tools write it, rather than members."""
-        rows, columns = self._table.rows, [index for index, key in self._keys.items() if key == "unsubscribed"]
+        rows = self._table.rows
+        columns = [index for index, key in self._keys.items() if key == "unsubscribed"]
         if self._is_named_opt_out or (columns and not self._has_names):
             return True
         return len(rows) >= _MIN_OPT_OUT_LINES and all(
@@ -84,7 +87,8 @@ class DecidingColumns:
             cell = cells[index]
             if not cell or (key == "state" and parse_member_state(cell)):
                 continue
-            choice, day = self._read(index, cell), self._date_parsers[index](cell)
+            choice = self._read(index, cell)
+            day = self._date_parsers[index](cell)
             if self._read_known(index, cell) is None:
                 self._unknown[index].append(cell)
                 if choice == NOTHING:
@@ -95,7 +99,8 @@ class DecidingColumns:
                 message = _("Say what “{value}” means in the column “{column}”.")
                 draft.reject(message.format(value=cell, column=self._table.headers[index]))
             elif key == "state":
-                draft.values["state"], draft.has_left = adapt_state_to_kind(draft.kind, State(choice)), False
+                draft.values["state"] = adapt_state_to_kind(draft.kind, State(choice))
+                draft.has_left = False
             elif choice == State.DECEASED:
                 self._apply_death(draft, index, cell, day)
             elif choice == REFUSES or (key == "accepts_newsletter" and day):  # members need no consent
@@ -105,7 +110,8 @@ class DecidingColumns:
                     draft.values.setdefault("channel", Channel.PAPER)
 
     def _apply_death(self, draft: MemberImportDraft, index: int, cell: str, day: date | None) -> None:
-        values, header = draft.values, self._table.headers[index]
+        values = draft.values
+        header = self._table.headers[index]
         is_too_early = day is not None and day < values.get("joined_on", day)
         has_left_before = values.get("state") in ENDED and values.get("left_on", date.max) < (day or self._today)
         if is_too_early or has_left_before or (day is None and _YEAR.search(cell)):
@@ -114,7 +120,8 @@ class DecidingColumns:
             draft.add_warning(_("{field}: {value}. Record this death on the contact.", field=header, value=cell))
             draft.add_note(header, cell)
         elif not has_left_before:
-            values["state"], draft.has_left = State.DECEASED, False
+            values["state"] = State.DECEASED
+            draft.has_left = False
             values.pop("left_on", None)
             if day and not is_too_early:
                 values["left_on"] = values["state_since"] = day

@@ -10,7 +10,10 @@ from secretariat.features.members.rules import State
 from secretariat.importing.cells import are_mostly, has_year, is_answer, is_date
 from secretariat.importing.values import ValueChoice, normalize_value
 
-REFUSES, ACCEPTS, ALIVE, NOTHING = "refuses", "accepts", "alive", "nothing"
+REFUSES = "refuses"
+ACCEPTS = "accepts"
+ALIVE = "alive"
+NOTHING = "nothing"
 
 
 def _split(texts: str) -> frozenset[str]:
@@ -22,7 +25,8 @@ _NO = NO_WORDS | {"☐"}
 UNSUBSCRIBED = _split("desabonne, desabonnee, desabonne e, unsubscribed, opt out, opted out, blacklisted, blocklisted")
 REFUSAL = UNSUBSCRIBED | _split("desinscrit, desinscrite, desinscrit e, refus, refuse, stop, non abonne, non inscrit")
 CONSENT = _split("abonne, abonnee, abonne e, inscrit, inscrite, inscrit e, accepte, subscribed, opt in, opted in")
-_SEND, _DO_NOT_SEND = N_("Send the newsletter"), N_("Do not send the newsletter")
+_SEND = N_("Send the newsletter")
+_DO_NOT_SEND = N_("Do not send the newsletter")
 _DEATH = _split("decede, decedee, decede e, dcd, deceased, †")
 _LIFE = _split("vivant, vivante")
 _KNOWN = _YES | _NO | REFUSAL | CONSENT | _DEATH | _LIFE

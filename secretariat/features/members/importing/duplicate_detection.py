@@ -137,8 +137,10 @@ def _may_be_duplicate(key: str, draft: MemberImportDraft, kind: PartyKind, name:
 
 def _are_relatives(name: str, other: str) -> bool:
     """Return whether two names share a word but have clearly different first names, e.g. « Léo » and « Léa »."""
-    name_words, other_words = set(name.split()), set(other.split())
-    name_rest, other_rest = " ".join(sorted(name_words - other_words)), " ".join(sorted(other_words - name_words))
+    name_words = set(name.split())
+    other_words = set(other.split())
+    name_rest = " ".join(sorted(name_words - other_words))
+    other_rest = " ".join(sorted(other_words - name_words))
     if not name_words & other_words or not name_rest or not other_rest:
         return False
     from rapidfuzz import fuzz
@@ -245,9 +247,11 @@ def _flag_similar_pair(
         return
     if low < 0:
         row = existing[-1 - low]
-        candidate, name = build_member_candidate(row, score), row.name
+        candidate = build_member_candidate(row, score)
+        name = row.name
     else:
-        candidate, name = build_line_candidate(drafts[low], score), drafts[low].name
+        candidate = build_line_candidate(drafts[low], score)
+        name = drafts[low].name
     if drafts[high].kind is PartyKind.PERSON and _are_relatives(drafts[high].folded_name, normalize(name)):
         return
     matches.doubts[high] = SuspectedDuplicate(
@@ -271,7 +275,8 @@ def _flag_approximate_names(
                 by_word[key].append((name, row))
     for index in lines if by_word else ():
         draft = drafts[index]
-        name, postcode = _build_entry(draft.folded_name, 0)[0], draft.values.get("postcode") or ""
+        name = _build_entry(draft.folded_name, 0)[0]
+        postcode = draft.values.get("postcode") or ""
         bearers = (by_word.get((word, postcode), []) for word in name.split())
         candidates = (entry for group in bearers if len(group) <= _MAX_MEMBERS_PER_WORD for entry in group)
         if candidate := next(
@@ -303,7 +308,8 @@ def _is_approximate_match(draft: MemberImportDraft, name: str, row: MemberIdenti
     """Return whether a line may be a member. ``name`` and ``other`` are their names with sorted words."""
     from rapidfuzz import fuzz
 
-    postcode, town = draft.values.get("postcode"), draft.values.get("city")
+    postcode = draft.values.get("postcode")
+    town = draft.values.get("city")
     if _extract_digits(name) != _extract_digits(other) or has_conflicting_values(draft.values, row._asdict(), ()):
         return False
     if town and row.city and not postcode and not _normalize_town(row.city).startswith(_normalize_town(town)):

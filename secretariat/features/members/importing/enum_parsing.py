@@ -261,7 +261,8 @@ def infer_state_from_remark(text: str) -> State | None:
 
 def infer_state_from_cell(title: str, cell: str) -> State | None:
     """Return the state implied by a cell under a header like « Statut », « Actif » or « Décédé le », or None."""
-    header, value = normalize(title), normalize(cell)
+    header = normalize(title)
+    value = normalize(cell)
     if value in NO_WORDS:
         return State.RESIGNED if header == "actif" else None
     if header in STATUS_HEADERS:  # here « Ancien » may mean a renewal, and « Inactif » unemployed

@@ -190,7 +190,8 @@ def _pick_unique_match(
     rows: Sequence[MemberIdentity], key: tuple[Any, ...], values: Mapping[str, Any]
 ) -> MemberIdentity | None:
     """Return the member that a key points to, or None if the line conflicts or two distinct members fit."""
-    key_type, is_alone = key[0], len(key) == 2
+    key_type = key[0]
+    is_alone = len(key) == 2
     is_personal = key_type in ("email", "born_on") or (key_type == "phone" and key[1].startswith(MOBILE_PREFIXES))
 
     def get_distinguishing_keys(row: MemberIdentity) -> Sequence[str]:

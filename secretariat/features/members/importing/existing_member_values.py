@@ -85,7 +85,8 @@ def load_existing_members(session: Session, party_ids: Collection[int] | None, o
     for member in members.values():
         if member.headcounts:
             latest = max(member.headcounts)
-            member.values["headcount"], member.values["headcount_on"] = member.headcounts[latest], latest
+            member.values["headcount"] = member.headcounts[latest]
+            member.values["headcount_on"] = latest
     tags: dict[int, list[str]] = defaultdict(list)
     query = (
         select(PartyDomain.party_id, CompetenceDomain.name)
@@ -119,7 +120,8 @@ def load_manual_edits(session: Session) -> ManualEditsByParty:
     """Load from the journal the edits made by hand rather than by imports, by party id and field."""
     edits: dict[int, dict[str, ManualEdits]] = defaultdict(lambda: defaultdict(lambda: ManualEdits([], [])))
     groups: dict[str, type[Category | College]] = {"category_id": Category, "college_id": College}
-    entry, change = journal_entry.c, journal_change.c
+    entry = journal_entry.c
+    change = journal_change.c
     is_typed = (entry.kind == "do") & entry.undone_by.is_(None) & ~entry.message_values.contains('"file"')
     for kind, owner in (
         (Party, Party.id),
@@ -151,7 +153,8 @@ def _iter_form_entered_values(session: Session) -> Iterator[tuple[int, str, Any]
 
     Only addresses, identifiers and headcounts that have not changed since are included.
     """
-    entry, change = journal_entry.c, journal_change.c
+    entry = journal_entry.c
+    change = journal_change.c
     joined = journal_change.join(journal_entry, entry.id == change.entry_id)
     by_hand = entry.message.in_((ADDED_BY_HAND, PROSPECT_ADDED))
     created_ids = select(change.first_id).select_from(joined).where(by_hand, entry.kind == "do")
@@ -200,12 +203,14 @@ def _iter_members(session: Session, party_ids: Collection[int] | None) -> Iterab
     rows: Iterable[Any] = (
         session.execute(query) if wanted is None else _execute_for_ids(session, query, Party.id, wanted)
     )
-    names, former = (*PARTY_FIELDS, *MEMBERSHIP_FIELDS), queries.load_former_names(session)
+    names = (*PARTY_FIELDS, *MEMBERSHIP_FIELDS)
+    former = queries.load_former_names(session)
     for row in rows:
         if wanted is not None and row.party_id not in wanted:
             continue
         values = dict(zip(names, row, strict=False))
-        values["category"], values["college"] = row.category, row.college or ""
+        values["category"] = row.category
+        values["college"] = row.college or ""
         yield ExistingMember(
             party_id=row.party_id,
             version=row.party_version,

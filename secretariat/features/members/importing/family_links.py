@@ -71,7 +71,10 @@ class FamilyLinks:
         answers: ImportAnswers,
         today: date,
     ) -> None:
-        self._session, self._drafts, self._answers, self._today = session, drafts, answers, today
+        self._session = session
+        self._drafts = drafts
+        self._answers = answers
+        self._today = today
         rates = session.scalars(select(Category.name).where(Category.is_per_household))
         new_rates = (rate.name for rate in answers.rates.values() if rate.is_per_household)
         self._household_rates = set(map(group_key, (*rates, *new_rates)))
@@ -82,7 +85,8 @@ class FamilyLinks:
         for party_id, household_id in load_household_ids(session).items():
             by_household[household_id].append(party_id)
         self._existing = PersonGroups(by_household.values())
-        self._probable, self._accepted = PersonGroups(by_household.values()), PersonGroups(by_household.values())
+        self._probable = PersonGroups(by_household.values())
+        self._accepted = PersonGroups(by_household.values())
         self._guarded = set(load_guardian_ids(session))
         self._guardians: dict[int, int | NewContact] = {}
         self._listed_guardians: dict[int, NewContact] = {}  # as written on each child's line
@@ -200,7 +204,8 @@ class FamilyLinks:
             for person in self._persons.values():
                 if not is_younger_than(AGE_OF_MAJORITY, person.born_on, self._today):
                     self._persons_by_name[name_key(person.first_name + person.last_name)].append(person)
-        first, last = guardian.first_name, guardian.last_name
+        first = guardian.first_name
+        last = guardian.last_name
         names = (first + last, last + first) if first else (last + child.last_name,)  # « Sophie » alone
         namesakes = [
             person

@@ -22,11 +22,10 @@ def convert_orders_to_members(source: MemberImportSource, emails: Collection[str
 
     The order date becomes the joining date.
     """
-    table, keys = source.table, source.mapping.keys
-    word_sets, wanted = (
-        [set(split_header_words(header)) for header in table.headers],
-        {email.casefold() for email in emails},
-    )
+    table = source.table
+    keys = source.mapping.keys
+    word_sets = [set(split_header_words(header)) for header in table.headers]
+    wanted = {email.casefold() for email in emails}
     states = [index for index, word_set in enumerate(word_sets) if word_set & bank_keywords.STATUS]
     rows = [
         row

@@ -107,7 +107,8 @@ class MemberImportDraft:
 
     def set_name(self, name: str) -> None:
         """Set the member's name and the keys by which it is matched."""
-        self.name, self.folded_name = name, normalize(name)
+        self.name = name
+        self.folded_name = normalize(name)
         self.match_key = name_key_from_normalized(self.folded_name)
 
     def inherit_organisation(self, above: MemberImportDraft) -> None:
@@ -124,7 +125,9 @@ class MemberImportDraft:
             self.values.pop("name", None)
             if contacts[0].function:
                 self.values.setdefault("extra", {})[BY_KEY["function"].label] = contacts[0].function
-            self.kind, self.reasons, self.may_be_member = PartyKind.PERSON, (), False
+            self.kind = PartyKind.PERSON
+            self.reasons = ()
+            self.may_be_member = False
             self.set_name(contacts[0].name)
 
     def set_inferred_state(self, state: State | None) -> str:
@@ -140,7 +143,8 @@ class MemberImportDraft:
 
     def swap_first_and_last_name(self) -> None:
         """Swap the two names and rebuild the display name, to agree with the existing record."""
-        first, last = self.values["last_name"], self.values["first_name"]
+        first = self.values["last_name"]
+        last = self.values["first_name"]
         self.values |= {"first_name": first, "last_name": last}
         self.set_name(f"{first} {last}")
 
@@ -158,7 +162,8 @@ class MemberImportDraft:
         if self._aside is None:
             return self
         complete = copy(self)
-        complete.values, complete._aside = self.values | getitem(*self._aside), None
+        complete.values = self.values | getitem(*self._aside)
+        complete._aside = None
         return complete
 
     @contextmanager

@@ -142,9 +142,15 @@ class MemberImporter:
     """Parse and match a file's lines on construction, then report or write the changes."""
 
     def __init__(self, unit: ReadUnit, today: date, command: ImportMembers, progress: Progress | None) -> None:
-        source, mapping, choices = command.source, command.mapping, command.choices
-        self._today, self._takes_doubtful = today, command.takes_doubtful and not source.was_imported
-        self._source, self._mapping, self._choices, self._answers = source, mapping, choices, command.answers
+        source = command.source
+        mapping = command.mapping
+        choices = command.choices
+        self._today = today
+        self._takes_doubtful = command.takes_doubtful and not source.was_imported
+        self._source = source
+        self._mapping = mapping
+        self._choices = choices
+        self._answers = command.answers
         self._has_only_persons = source.member_kind is MemberKind.PERSONS
         self._progress = progress or Progress()
         self._territory = _load_territory(unit.session)
@@ -509,7 +515,8 @@ class MemberImporter:
                 extra |= {
                     field.name: field.parse(extra[field.name], self._today) for field in typed if field.name in extra
                 }
-        table, positions = self._source.table, range(len(self._mapping.keys))
+        table = self._source.table
+        positions = range(len(self._mapping.keys))
         in_column_order = (self._mapping.get_extra_field_name(table, position) for position in positions)
         existing = {field.name for field in self._fields}
         kinds = {name: ExtraKind.TEXT for name in (*in_column_order, *names) if name in names and name not in existing}
@@ -579,7 +586,8 @@ class MemberImporter:
 
     def _open_payments(self, session: Session, *, may_set_amounts: bool) -> ListedPayments | None:
         """Return the reader of the dues, which are in the columns that fill no field; None for a list of refusals."""
-        table, roles = self._source.table, self._mapping.roles
+        table = self._source.table
+        roles = self._mapping.roles
         if self._is_opt_out:
             return None
         if ColumnRole.PAYMENT in roles.values():  # the user chose a column whose header is not understood
@@ -673,7 +681,8 @@ class MemberImporter:
         """Keep cells such as « avec JP » in the notes, since a field « payé » would contradict the payments."""
         positions = sorted(columns)
         for index, draft in enumerate(self._drafts):
-            cells, used = self._get_cells(index), results[index].columns if index in results else ()
+            cells = self._get_cells(index)
+            used = results[index].columns if index in results else ()
             with draft.edit_values():
                 for position in positions:
                     self._pop_extra(draft, position)
@@ -717,7 +726,8 @@ class MemberImporter:
                 )
                 change.differences += (*self._describe_links(index), *payments.get(index, ()))
                 self._compare_newsletter(draft, change)
-                change.manual_edits, change.former = {}, None
+                change.manual_edits = {}
+                change.former = None
                 # A warning about money is repeated at each import.
                 repeated = self._settled[index].warnings if index in self._settled else ()
                 change.warnings[:0] = [
@@ -804,7 +814,8 @@ class MemberImporter:
 
     def _list_new_indexes(self) -> list[int]:
         """Return the indexes of the drafts that create a member."""
-        matched, doubts = self._matches.party_ids.keys() | self._matches.folded, self._matches.doubts
+        matched = self._matches.party_ids.keys() | self._matches.folded
+        doubts = self._matches.doubts
         return [
             index
             for index, draft in enumerate(self._drafts)
@@ -937,7 +948,8 @@ class MemberImporter:
         self.notes += tuple(note for note in self._dues.notes if note not in shown_notes)
         table = self._source.table
         for index in self._settled.keys() & unrecorded.keys():
-            party, cells = unit.get(Party, parties[index]), self._get_cells(index)
+            party = unit.get(Party, parties[index])
+            cells = self._get_cells(index)
             extra = {
                 self._mapping.get_extra_field_name(table, position): cells[position]
                 for position in self._settled[index].columns

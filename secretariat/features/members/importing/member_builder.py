@@ -127,7 +127,8 @@ def assemble_member_draft(
     if columns.has_order and values.pop("order_status", ""):
         draft.reject(_("The order is cancelled, refunded or not paid yet. If its payment was recorded, cancel it."))
     if columns.has_order_day and (ordered := values.pop("ordered_on", None)) and "joined_on" not in values:
-        values["joined_on"], draft.is_ordered = ordered, True
+        values["joined_on"] = ordered
+        draft.is_ordered = True
     if columns.has_siren:
         _combine_siren_and_nic(draft)
     if columns.is_mixed and "siret" not in values and is_person_name(values.get("name", "")):
@@ -195,12 +196,14 @@ def _apply_departure(draft: MemberImportDraft, left_on: date, today: date, endin
     if joined and left_on < joined:
         draft.reject(_("The leaving date is before the joining date. Check both dates."))
     if left_on <= today and "state" not in draft.values:
-        draft.values["state"], draft.has_left = ending, True
+        draft.values["state"] = ending
+        draft.has_left = True
 
 
 def _combine_siren_and_nic(draft: MemberImportDraft) -> None:
     values = draft.values
-    siren, nic = values.pop("siren", ""), values.pop("nic", "")
+    siren = values.pop("siren", "")
+    nic = values.pop("nic", "")
     if "siret" in values or not siren:
         return
     digits = "".join(filter(str.isdecimal, siren)).zfill(9)
@@ -221,7 +224,8 @@ def _clean_family_names(draft: MemberImportDraft) -> str:
 
     Return the remark, or an empty string.
     """
-    values, remark = draft.values, ""
+    values = draft.values
+    remark = ""
     for prefix in ("contact.1.", ""):
         key = f"{prefix}last_name"
         if (first_name := values.get(f"{prefix}first_name", "")).startswith("M") and _are_civilities(first_name):
@@ -251,14 +255,16 @@ def _resolve_kind_and_name(draft: MemberImportDraft, columns: ImportColumnSummar
     kind = PartyKind.PERSON if columns.has_only_persons else kind
     _split_whole_names(values, columns, kind)
     name = values.get("name", "")
-    first, last = values.get("first_name", ""), values.get("last_name", "")
+    first = values.get("first_name", "")
+    last = values.get("last_name", "")
     if kind is None and name and (first or last) and _is_full_name(name, first, last):
         kind = PartyKind.PERSON if first else PartyKind.ORGANISATION
         if not first:  # the last name only repeats the name of the organisation
             del values["last_name"]
             last = ""
     if kind is None and not (name or first or values.get("civility")) and _is_firm(last, values):
-        name, last = values.pop("last_name"), ""
+        name = values.pop("last_name")
+        last = ""
     draft.kind = _guess_party_kind(values, name, first, last) if kind is None else kind
     if draft.kind is PartyKind.PERSON:
         _fill_person_names(draft, name, first, last)
@@ -303,8 +309,10 @@ def _fill_person_names(draft: MemberImportDraft, name: str, first: str, last: st
             if value:
                 values.setdefault(key, value)
     elif not last:
-        first, last = "", first
-    values["first_name"], values["last_name"] = first, last
+        last = first
+        first = ""
+    values["first_name"] = first
+    values["last_name"] = last
     draft.name = f"{first} {last}".strip()
     if name and not _is_full_name(name, first, last):
         values.setdefault("extra", {})[BY_KEY["name"].label] = name

@@ -53,11 +53,14 @@ def move_details_to_contact(values: dict[str, Any], change: MemberImportUpdate) 
     contains the contact's name.
     """
     current = change.current
-    contact, stored = values["contacts"][0], current.values
+    contact = values["contacts"][0]
+    stored = current.values
     row = _find_contact(contact, current.contacts)
-    values, personal = dict(values), {}
+    values = dict(values)
+    personal = {}
     for key in CONTACT_DETAIL_KEYS:
-        value, before = values.get(key), stored.get(key)
+        value = values.get(key)
+        before = stored.get(key)
         if not value or not before or is_same_value(key, value, before):
             continue
         if change.was_imported(key, value):
@@ -111,7 +114,8 @@ def compare_contact(change: MemberImportUpdate, contact: NewContact, with_roles:
     for key in (*CONTACT_VALUE_KEYS, *(["last_name"] if may_be_renamed else [])):
         if key == "roles" and not with_roles:
             continue
-        after, before = getattr(contact, key), getattr(row, key)
+        after = getattr(contact, key)
+        before = getattr(row, key)
         is_same = set(after) == set(before) if key == "roles" else normalize(str(after)) == normalize(str(before or ""))
         if not after or is_same or (change.only_fills and before) or change.was_imported(contact.name, key, after):
             continue
@@ -321,7 +325,8 @@ def compare_with_member(
         is_right: The user chose the file's values over those protections.
     """
     change = MemberImportUpdate(current, only_fills, hands or {}, imported_hashes, is_right, former=former)
-    values, stored = draft.values, current.values
+    values = draft.values
+    stored = current.values
     if not reaches_contacts and values.get("contacts"):
         values = move_details_to_contact(values, change)
     is_old_name = keeps_name or draft.match_key in map(name_key, change.list_former_names(current.party_id))
@@ -423,7 +428,8 @@ def _find_protected_address_keys(change: MemberImportUpdate, values: Mapping[str
 
 def _clear_old_address_parts(change: MemberImportUpdate) -> None:
     """Clear the building, locality or postcode that belonged to the previous address."""
-    stored, new = change.current.values, change.values
+    stored = change.current.values
+    new = change.values
     has_moved = any(key in new and stored.get(key) for key in ("postcode", "city"))
     for key in _WITH_STREET if has_moved and "street" in new else ():
         if stored.get(key) and key not in new:
@@ -440,7 +446,8 @@ def _compare_extra(change: MemberImportUpdate, imported: Mapping[str, Any]) -> N
     stored = dict(change.current.values.get("extra") or {})
     extra_edits = change.get_manual_edits(change.current.party_id, "extra")
     for title, after in imported.items():
-        before, label = stored.get(title), get_extra_title(title)
+        before = stored.get(title)
+        label = get_extra_title(title)
         if before is not None and (change.only_fills or format_extra_value(before) == format_extra_value(after)):
             continue
         pairs = zip(*extra_edits, strict=True) if extra_edits else ()
@@ -540,7 +547,8 @@ def _compare_addresses(change: MemberImportUpdate, values: dict[str, Any]) -> No
     for address in values.get("addresses", ()):
         for name in ADDRESS_FACTS:
             key = f"{address.kind.value}.{name}"
-            after, before = getattr(address, name), change.current.values.get(key, "")
+            after = getattr(address, name)
+            before = change.current.values.get(key, "")
             is_new = (
                 after and normalize(after) != normalize(before) and not change.was_imported(address.kind, name, after)
             )

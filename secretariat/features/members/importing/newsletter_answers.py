@@ -72,7 +72,8 @@ class StoredNewsletterConsents:
 
     def record(self, unit: WriteUnit, party_id: int, answer: NewsletterAnswer, file_name: str, today: date) -> None:
         """Record an answer for the parties that it changes, with the name of the list as its proof."""
-        wording, on = _("From the list “{file}”", file=file_name), answer.on or today
+        wording = _("From the list “{file}”", file=file_name)
+        on = answer.on or today
         for changed_id in self.list_changed_parties(party_id, answer):
             if answer.refuses:
                 withdraw_party_consent(unit, changed_id, Purpose.NEWSLETTER, on, wording)

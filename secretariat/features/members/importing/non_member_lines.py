@@ -64,8 +64,11 @@ class ImportLineClassifier:
         *,
         has_only_persons: bool = False,
     ) -> None:
-        self._names, self._has_only_persons = names, has_only_persons
-        self._keys, self._members, self._vocabulary = mapping.keys, members, get_vocabulary(MATCHED_FIELDS)
+        self._names = names
+        self._has_only_persons = has_only_persons
+        self._keys = mapping.keys
+        self._members = members
+        self._vocabulary = get_vocabulary(MATCHED_FIELDS)
         lines = [row.cells for row in table.rows[:SAMPLE_ROW_COUNT]]
         data_rows = [cells for cells in lines if sum(map(bool, cells)) > 1]
         self._has_multi_cell_rows = len(data_rows) * 3 > len(lines)
@@ -85,7 +88,8 @@ class ImportLineClassifier:
         self._is_below_total = False  # a lone cell under a total is a remark
         # A worksheet titled « Anciens membres » acts as a section title.
         titles = (title for title in (table.sheet, table.title) if _FORMER_MEMBERS_TITLE.fullmatch(normalize(title)))
-        self._title, self._second_list_line = next(titles, ""), 0
+        self._title = next(titles, "")
+        self._second_list_line = 0
 
     def classify(self, draft: MemberImportDraft, cells: Sequence[str]) -> None:
         """Classify the next line from those above it: reject a non-member, or assign the current section."""
@@ -95,12 +99,14 @@ class ImportLineClassifier:
             and draft.values.get("postcode")
             and draft.folded_name.partition(" ")[0] not in self._vocabulary.words
         ):
-            self._above, self._lone = draft if draft.kind is PartyKind.ORGANISATION else None, None
+            self._above = draft if draft.kind is PartyKind.ORGANISATION else None
+            self._lone = None
             return
         # A full name is rebuilt in another order: « Nouveaux inscrits » is named « inscrits Nouveaux ».
         written = cells[self._keys.index("listed_name")] if "listed_name" in self._keys else ""
         is_sum = _is_sum(draft.folded_name) or _is_sum(normalize(written))
-        before, self._lone = self._lone, draft if sum(map(bool, cells)) == 1 else None
+        before = self._lone
+        self._lone = draft if sum(map(bool, cells)) == 1 else None
         if self._is_header_line(draft, cells):
             self._begin_list(draft, cells)
             if before is not None and before.name and not before.reasons and before.line not in self._members:
@@ -116,8 +122,10 @@ class ImportLineClassifier:
         elif draft.line in self._members:
             pass
         elif not is_sum and _is_remark(draft, [cell for cell in cells if cell]):
-            draft.reasons, draft.warnings = (_("This line is a remark, not a member."),), ()
-            draft.done, draft.may_be_member = _("Title or total"), bool(draft.name)
+            draft.reasons = (_("This line is a remark, not a member."),)
+            draft.warnings = ()
+            draft.done = _("Title or total")
+            draft.may_be_member = bool(draft.name)
         elif draft.name and (is_sum or self._is_title(draft)):
             self._reject_title_or_total(draft, written or draft.name, is_title=not is_sum)
         elif not draft.name and (alone := self._get_lone_text(cells)):
@@ -157,8 +165,10 @@ class ImportLineClassifier:
         """Reject a total or a section title, unless the line has an address, identifier or contact."""
         if (draft.name and draft.reasons) or any(draft.values.get(key) for key in _IDENTIFYING_KEYS):
             return
-        draft.reasons, draft.warnings = (_("“{name}” is a title or a total, not a member.", name=text),), ()
-        draft.done, draft.may_be_member = _("Title or total"), is_title and bool(draft.name)
+        draft.reasons = (_("“{name}” is a title or a total, not a member.", name=text),)
+        draft.warnings = ()
+        draft.done = _("Title or total")
+        draft.may_be_member = is_title and bool(draft.name)
         is_surname = draft.kind is PartyKind.PERSON and text.istitle() and text.isalpha() and text[-1] not in "sx"
         if is_title and not is_surname and len(text) <= _LONGEST_TITLE and text[0].isalnum():
             self._title = text.rstrip(" :")
@@ -196,8 +206,10 @@ class ImportLineClassifier:
             else key in ("", KEPT_AS_EXTRA) or "name" in key
             for key, field in pairs
         )
-        self._second_list_line, self._title = 0 if is_same else draft.line, ""
-        draft.reasons, draft.warnings = (_("This line holds headers, not a member."),), ()
+        self._second_list_line = 0 if is_same else draft.line
+        self._title = ""
+        draft.reasons = (_("This line holds headers, not a member."),)
+        draft.warnings = ()
         draft.done = _("Title or total")
 
 

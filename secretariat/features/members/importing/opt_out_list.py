@@ -31,7 +31,8 @@ def match_opt_out_lines(
 
     Other readers of the newsletter are not members, so their lines are rejected unless they are in ``wanted_lines``.
     """
-    members, matches = {member.id: member for member in existing}, MemberImportMatches()
+    members = {member.id: member for member in existing}
+    matches = MemberImportMatches()
     ids_by_text: defaultdict[str, dict[int, None]] = defaultdict(dict)
     for member in existing:
         for email in (member.email, *member.former_emails):
@@ -52,13 +53,19 @@ def match_opt_out_lines(
         if not ids:
             if draft.line not in wanted_lines:
                 draft.may_be_member = bool(draft.name)
-                draft.name, draft.reasons = draft.name or address or "", (_("No member has this address."),)
+                draft.name = draft.name or address or ""
+                draft.reasons = (_("No member has this address."),)
             continue
-        member, answer = members[ids[0]], draft.values.get(NEWSLETTER_KEY) or NewsletterAnswer(refuses=False)
+        member = members[ids[0]]
+        answer = draft.values.get(NEWSLETTER_KEY) or NewsletterAnswer(refuses=False)
         with draft.edit_values() as values:
             values.clear()
             values[NEWSLETTER_KEY] = replace(answer, other_party_ids=tuple(ids[1:]))
-        draft.kind, draft.reasons, draft.warnings, draft.has_left, draft.done = member.kind, (), (), False, ""
+        draft.kind = member.kind
+        draft.reasons = ()
+        draft.warnings = ()
+        draft.has_left = False
+        draft.done = ""
         draft.set_name(member.name)
         if (first := first_lines.setdefault(member.id, draft)) is draft:
             matches.party_ids[index] = member.id

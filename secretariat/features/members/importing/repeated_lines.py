@@ -146,7 +146,8 @@ def merge_repeated_draft(first: MemberImportDraft, draft: MemberImportDraft) -> 
         for key in ("state", *_STATE_DATE_KEYS):
             first_values.pop(key, None)
         first.has_left = False
-    new_extra, first_extra = draft.values.get(KEPT_AS_EXTRA, {}), first_values.get(KEPT_AS_EXTRA, {})
+    new_extra = draft.values.get(KEPT_AS_EXTRA, {})
+    first_extra = first_values.get(KEPT_AS_EXTRA, {})
     notes = draft.values.get("notes", "").splitlines()
     notes += [
         _("{field}: {value}", field=title, value=text)
@@ -163,7 +164,8 @@ def merge_repeated_draft(first: MemberImportDraft, draft: MemberImportDraft) -> 
 
 def _has_later_state(draft: MemberImportDraft, first: MemberImportDraft) -> bool:
     """Return whether a line's state replaces that of an earlier line: by their dates, or else by their order."""
-    state, first_state = draft.values.get("state"), first.values.get("state")
+    state = draft.values.get("state")
+    first_state = first.values.get("state")
     if not state or draft.has_left or first_state in (None, state, State.DECEASED):
         return False
     day, first_day = (next(filter(None, map(line.values.get, _STATE_DATE_KEYS)), None) for line in (draft, first))
@@ -178,7 +180,8 @@ def _append_notes(values: dict[str, Any], notes: Sequence[str]) -> None:
 
 def _keep_earliest_joining_date(first: MemberImportDraft, draft: MemberImportDraft) -> None:
     """Keep the earlier joining date, since a file may hold a member's orders of several years."""
-    current, other = first.values.get("joined_on"), draft.values.get("joined_on")
+    current = first.values.get("joined_on")
+    other = draft.values.get("joined_on")
     if other and (current is None or other < current):
         first.values["joined_on"] = other
 
@@ -190,7 +193,8 @@ def has_conflicting_values(
 
     With ``by_register``, different SIRENs also conflict.
     """
-    siren, other_siren = _get_siren(values), _get_siren(other)
+    siren = _get_siren(values)
+    other_siren = _get_siren(other)
     if by_register and siren and other_siren and siren != other_siren:
         return True
     return any(
@@ -245,7 +249,8 @@ def _get_siren(values: Dictionary[str, Any]) -> str:
 
 def _adds_another_contact(draft: MemberImportDraft, first: MemberImportDraft) -> bool:
     """Return whether a line describes the same organisation as ``first``, with a new contact."""
-    values, others = draft.values, first.values
+    values = draft.values
+    others = first.values
     if draft.kind is not PartyKind.ORGANISATION or first.kind is not draft.kind or not others.get("contacts"):
         return False
     if not _find_new_contacts(draft, first) or has_conflicting_values(values, others, ()):
@@ -270,7 +275,8 @@ def _find_new_contacts(draft: MemberImportDraft, first: MemberImportDraft) -> li
 
 def _merge_contact_line(first: MemberImportDraft, draft: MemberImportDraft) -> None:
     """Add a line's contacts, with its e-mail and phones, to an earlier line, and fill that line's empty fields."""
-    values, first_values = draft.values, first.values
+    values = draft.values
+    first_values = first.values
     contacts = _find_new_contacts(draft, first)
     contact_details = {
         key: values[key] for key in CONTACT_DETAIL_KEYS if values.get(key) and values[key] != first_values.get(key)
@@ -284,7 +290,8 @@ def _merge_contact_line(first: MemberImportDraft, draft: MemberImportDraft) -> N
             for contact in contacts
         ]
     first_values["contacts"] += tuple(contacts)
-    new_extra, first_extra = values.get(KEPT_AS_EXTRA, {}), first_values.get(KEPT_AS_EXTRA, {})
+    new_extra = values.get(KEPT_AS_EXTRA, {})
+    first_extra = first_values.get(KEPT_AS_EXTRA, {})
     first_values[KEPT_AS_EXTRA] = {**new_extra, **first_extra}
     notes = values.get("notes", "").splitlines()
     for title, text in new_extra.items():

@@ -131,7 +131,8 @@ class MemberRowParser:
         The line numbers in ``members``, and lines with a name key in ``names``, count as members whatever they look
         like. ``splits`` tells whether a line that names two people is split; without it, none is looked for.
         """
-        self._table, self._splits = table, splits
+        self._table = table
+        self._splits = splits
         has_only_persons = member_kind is MemberKind.PERSONS
         self._today = today
         self.column_warnings: list[str] = []
@@ -146,7 +147,8 @@ class MemberRowParser:
         self._is_one_to_one = len(set(keys)) == len(keys) and KEPT_AS_EXTRA not in keys and not self._sorts_phones
         self._titles = [mapping.get_extra_field_name(table, index) for index in range(len(mapping.keys))]
         self._address_groups = _group_address_columns(mapping.keys)
-        self._mapping, self._members = mapping, members
+        self._mapping = mapping
+        self._members = members
         self._sections = ImportLineClassifier(table, mapping, members, names, has_only_persons=has_only_persons)
         self._summary = ImportColumnSummary.from_keys(
             mapping.keys, _iter_family_first_keys(table, mapping), _infer_departure_state(table, mapping)
@@ -184,7 +186,8 @@ class MemberRowParser:
 
     def iter_drafts(self, progress: Progress | None = None) -> Iterator[MemberImportDraft]:
         """Yield a member draft for each line of the table. Raises if ``progress`` is cancelled."""
-        rows, assign_section = self._table.rows, self._sections.classify
+        rows = self._table.rows
+        assign_section = self._sections.classify
         above: tuple[str, ...] = ()
         for start in range(0, len(rows), REPORT_EVERY):
             if progress is not None:
@@ -228,7 +231,10 @@ class MemberRowParser:
         assert couple is not None
         for position, (name, cells) in enumerate(zip(couple.names, couple.cells, strict=True)):
             draft = self._parse_row(whole.line, cells)
-            draft.row, draft.cells, draft.couple, draft.is_second = whole.row, cells, couple, position == 1
+            draft.row = whole.row
+            draft.cells = cells
+            draft.couple = couple
+            draft.is_second = position == 1
             draft.values |= {"civility": name.civility, "first_name": name.first_name, "last_name": name.last_name}
             draft.set_name(f"{name.first_name} {name.last_name}".strip())
             for key, cell in couple.unassigned:
@@ -247,7 +253,8 @@ class MemberRowParser:
 
         Such a line has a function but no number, no address and no e-mail at another domain.
         """
-        index, keys = self._firm_column or 0, self._mapping.keys
+        index = self._firm_column or 0
+        keys = self._mapping.keys
         for line, cells in rows:
             filled_keys = {key for key, cell in zip(keys, cells, strict=True) if cell}
             is_employed = {"last_name", "function"} <= filled_keys and not filled_keys & _OWN_RECORD_KEYS
@@ -307,7 +314,9 @@ class MemberRowParser:
             yield from (self._parse_row(line, cells) for line, cells in rows)
             return
         is_full = all(all(values) or ("" not in values and None not in values) for values in columns)
-        territory, today, summary = self._territory, self._today, self._summary
+        territory = self._territory
+        today = self._today
+        summary = self._summary
         lines = map(dict, map(zip, repeat(keys), zip(*columns, strict=True)))
         for index, ((line, cells), values) in enumerate(zip(rows, lines, strict=True)):
             if index in invalid_indexes:
@@ -479,7 +488,8 @@ def _keep_other_email(draft: MemberImportDraft, first: str, address: str) -> Non
 
 def _sort_phones(draft: MemberImportDraft, phones: Sequence[tuple[str, str]]) -> None:
     """Store each ``(label, number)`` as the mobile or the telephone, in the other field if its own is taken."""
-    values, others = draft.values, []
+    values = draft.values
+    others = []
     for label, number in phones:
         key = choose_phone_key(number, label)
         if key == "fax":

@@ -84,7 +84,8 @@ class MemberImportService:
             progress=progress,
         )
         with self._store.read() as unit:
-            member_kind, rate_names = load_member_kind(unit.session), tuple(load_rate_names(unit.session))
+            member_kind = load_member_kind(unit.session)
+            rate_names = tuple(load_rate_names(unit.session))
             currency = unit.session.scalar(select(Association.currency)) or "EUR"
             has_members = unit.session.scalar(select(Membership.id).limit(1)) is not None
             custom_titles = tuple(field.title for field in load_extra_fields(unit.session))
@@ -197,7 +198,8 @@ class MemberImportService:
     def _add_role_notes(self, report: ImportReport) -> ImportReport:
         if self.may_record_payments:
             return report
-        name, notes = next(iter(self._store.list_allowed_users(Permission.ADMINISTRATION)), ""), []
+        name = next(iter(self._store.list_allowed_users(Permission.ADMINISTRATION)), "")
+        notes = []
         if report.rate_questions:
             notes.append(
                 _("Your role cannot create a rate. Choose an existing one, or ask {name} to create it.", name=name)
@@ -254,7 +256,9 @@ class MemberImportService:
 
 
 def _set_journal_label(unit: WriteUnit, report: ImportReport, payments: int) -> None:
-    created, changed, file = report.to_create, report.to_change, report.file_name
+    created = report.to_create
+    changed = report.to_change
+    file = report.file_name
     if payments or report.payments.has_order_changes:
         unit.label(
             N_("List “{file}” imported – new: {created}, changed: {changed}, payments: {payments}"),
@@ -301,4 +305,5 @@ def _save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImport
     if row is None:
         unit.add(ImportMapping(signature=name, fields=fields, source_digest=digest))
     else:
-        row.fields, row.source_digest = fields, digest
+        row.fields = fields
+        row.source_digest = digest

@@ -50,7 +50,8 @@ from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.errors import NoCategoryError, NumberTakenError, TwoRepresentativesError
 from secretariat.features.members.rules.field_definitions_and_defaults import PARTY_FACTS
 
-ADDED_BY_HAND, PROSPECT_ADDED = N_("Member {name} added"), N_("Prospect {name} added")
+ADDED_BY_HAND = N_("Member {name} added")
+PROSPECT_ADDED = N_("Prospect {name} added")
 """Journal messages for a member or prospect created through the form."""
 
 _CHUNK = 500
@@ -93,7 +94,8 @@ def insert_member_columns(unit: WriteUnit, columns: Columns, today: date) -> lis
 
 def _insert_members(unit: WriteUnit, columns: Columns, today: date) -> list[int]:
     _check_categories(unit, columns)
-    numbers, contacts = columns["number"], columns["contacts"]
+    numbers = columns["number"]
+    contacts = columns["contacts"]
     persons = ContactPersonResolver(unit, [contact for member_contacts in contacts for contact in member_contacts])
     party_ids = unit.allocate_ids(Party, len(numbers) + persons.count)
     member_ids = party_ids[: len(numbers)]
@@ -175,7 +177,9 @@ def _build_number_taken_error(number: str) -> NumberTakenError:
 
 def _build_party_columns(columns: Columns) -> Columns:
     party_columns = {name: columns[name] for name in ("kind", *PARTY_FACTS)}
-    kinds, firsts, lasts = columns["kind"], columns["first_name"], columns["last_name"]
+    kinds = columns["kind"]
+    firsts = columns["first_name"]
+    lasts = columns["last_name"]
     names = columns["name"]
     has_persons = PartyKind.PERSON in kinds
     if has_persons:
@@ -239,7 +243,9 @@ def _insert_headcounts(unit: WriteUnit, member_ids: Sequence[int], columns: Colu
 
 
 def _insert_memberships(unit: WriteUnit, member_ids: list[int], columns: Columns, today: date) -> None:
-    states, joined, left = columns["state"], columns["joined_on"], columns["left_on"]
+    states = columns["state"]
+    joined = columns["joined_on"]
+    left = columns["left_on"]
     ended = [state in ENDED for state in states]
     since = [
         state_since or (last if has_ended else first) or today

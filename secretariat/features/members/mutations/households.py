@@ -102,7 +102,8 @@ def end_guardianships(unit: WriteUnit, guardian_id: int) -> None:
 
 def merge_family_links(unit: WriteUnit, kept_id: int, absorbed_id: int) -> None:
     """Prepare a merge: join two households, and drop the guardianships that would be reflexive or double."""
-    session, both = unit.session, (kept_id, absorbed_id)
+    session = unit.session
+    both = (kept_id, absorbed_id)
     if len(session.scalars(select(HouseholdMember).where(HouseholdMember.party_id.in_(both))).all()) == len(both):
         group_into_household(unit, both)
         remove_from_household(unit, absorbed_id)

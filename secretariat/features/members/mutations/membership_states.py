@@ -38,7 +38,8 @@ def change_membership_state(
             membership.left_on = None
         if state is membership.state:
             return
-    current_label, new_label = _(membership.state.label), _(state.label)
+    current_label = _(membership.state.label)
+    new_label = _(state.label)
     if state not in TRANSITIONS[membership.state]:
         if membership.state in ENDED:
             raise WrongStateError(
@@ -135,7 +136,8 @@ def _load_scheduled_states(unit: WriteUnit, membership: Membership, today: date)
 
 def _apply_state(membership: Membership, row: MembershipState) -> None:
     was_member = membership.state is State.SUSPENDED  # an unknown joining date then stays unknown
-    membership.state, membership.state_since = row.state, row.since
+    membership.state = row.state
+    membership.state_since = row.since
     if row.state is State.ACTIVE and membership.joined_on is None and not was_member:
         membership.joined_on = row.since
     if row.state is State.ACTIVE and row.decided_by and not membership.admitted_by:

@@ -59,7 +59,9 @@ class MemberEmailResolver:
     """
 
     def __init__(self, session: Session, on: date, party_ids: Collection[int] | None = None) -> None:
-        contact, role, person = Contact.__table__.c, ContactRole.__table__.c, Party.__table__.c
+        contact = Contact.__table__.c
+        role = ContactRole.__table__.c
+        person = Party.__table__.c
         is_role_held = and_(
             role.contact_id == contact.id,
             role.since.is_(None) | (role.since <= on),
@@ -275,8 +277,10 @@ class FamilyDirectory:
     """Apply the rules of households and guardians for ``AddressBook``."""
 
     def __init__(self, session: Session, on: date) -> None:
-        self._on, self._home = on, _load_home_country(session)
-        self._household_ids, self._guardian_ids = load_household_ids(session), load_guardian_ids(session)
+        self._on = on
+        self._home = _load_home_country(session)
+        self._household_ids = load_household_ids(session)
+        self._guardian_ids = load_guardian_ids(session)
         is_concerned = or_(
             Party.born_on > add_months(on, -12 * AGE_OF_MAJORITY - 1),
             *(
@@ -324,7 +328,8 @@ class FamilyDirectory:
         readers, sources = self._find_readers(own)
         head = (readers or [own])[0]
         channel = head.channel if own.channel is Channel.EMAIL else own.channel
-        mailbox, home = _find_mailbox(sources), next((one for one in (*sources, own) if one.street_lines), own)
+        mailbox = _find_mailbox(sources)
+        home = next((one for one in (*sources, own) if one.street_lines), own)
         head_id = (readers or self._list_guardians_with(own) or [own])[0].person.party_id
         family = FamilyMail(
             home_key=self._household_ids.get(head_id, -head_id),

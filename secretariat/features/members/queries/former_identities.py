@@ -86,7 +86,9 @@ def _iter_replaced_values(
     session: Session, owner: InstrumentedAttribute[int], column: InstrumentedAttribute[str]
 ) -> Iterator[tuple[int, str]]:
     """Yield ``(party id, value)`` for each value of a column that an action replaced, unless it was undone."""
-    entry, change, model = journal_entry.c, journal_change.c, column.class_
+    entry = journal_entry.c
+    change = journal_change.c
+    model = column.class_
     query = (
         select(owner, change.before)
         .join(journal_change, (change.table_name == model.__tablename__) & (change.first_id == model.id))

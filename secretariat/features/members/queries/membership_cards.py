@@ -56,8 +56,10 @@ def load_card_contacts(session: Session) -> dict[int, list[CardContact]]:
 
 def load_card_holders(session: Session) -> dict[str, int]:
     """Map each card number to its holder's party id: a contact, the representative or else the member."""
-    contacts, bearers = load_card_contacts(session), dict[str, int]()
-    former_numbers, merged_numbers = load_former_identities(session).numbers, load_former_numbers(session)
+    contacts = load_card_contacts(session)
+    bearers = dict[str, int]()
+    former_numbers = load_former_identities(session).numbers
+    merged_numbers = load_former_numbers(session)
     for party_id, number in session.execute(select_current_memberships(Membership.party_id, Membership.number)):
         people = contacts.get(party_id, ())
         bearers |= {contact.format_card_number(number): contact.person_id for contact in people}

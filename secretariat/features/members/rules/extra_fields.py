@@ -80,7 +80,8 @@ class ExtraField:
 
 
 # Built-in fields stored in Party.extra.
-SPONSOR, SECOND_EMAIL = ExtraField(name="sponsor"), ExtraField(name="second_email")
+SPONSOR = ExtraField(name="sponsor")
+SECOND_EMAIL = ExtraField(name="second_email")
 PROGRAM_FIELDS = (SPONSOR, SECOND_EMAIL)
 # The charter date is no longer a field, but the history of older files still names it.
 _TITLES = {"sponsor": N_("Sponsor"), "second_email": N_("Second e-mail"), "charter_signed_on": N_("Charter signed on")}

@@ -117,8 +117,10 @@ def is_general_email(email: str) -> bool:
 
 def is_personal_email(email: str, first_name: str, last_name: str) -> bool:
     """Return whether an address is made of a person's family name, first name or initials, as « jd@… » is."""
-    first, last = split_words(first_name), split_words(last_name)
-    initials, local_part = "".join(word[0] for word in (*first, *last)), "".join(split_words(email.partition("@")[0]))
+    first = split_words(first_name)
+    last = split_words(last_name)
+    initials = "".join(word[0] for word in (*first, *last))
+    local_part = "".join(split_words(email.partition("@")[0]))
     forms = (initials, "".join(first), "".join(first) + initials[len(first) :]) if first and last else ()
     return local_part in forms or email_contains_name(email, last_name)
 

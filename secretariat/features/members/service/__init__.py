@@ -70,7 +70,8 @@ from secretariat.features.members.service.households import HouseholdActions
 
 _ARCHIVED = (N_("Member {name} archived"), N_("{count} members archived"))
 _RESTORED = (N_("Member {name} unarchived"), N_("{count} members unarchived"))
-_PERSON, _ORGANISATION = N_("“{name}” is now a person"), N_("“{name}” is now an organisation")
+_PERSON = N_("“{name}” is now a person")
+_ORGANISATION = N_("“{name}” is now an organisation")
 Tasks = Sequence[tuple[str, date | None]]
 """Tasks as ``(text, due date or None)``."""
 _DELETED = (N_("Member {name} deleted"), N_("{count} members deleted"))

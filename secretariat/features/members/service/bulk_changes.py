@@ -68,13 +68,17 @@ def apply_admission(unit: WriteUnit, command: AdmitMembers, today: date) -> int:
             unit, membership, State.ACTIVE, command.admitted_on, command.admitted_by, "", today=today
         )
     for membership in (*groups.admitted, *groups.completed):
-        membership.admitted_on, membership.admitted_by = command.admitted_on, command.admitted_by
+        membership.admitted_on = command.admitted_on
+        membership.admitted_by = command.admitted_by
     unit.session.flush()
     return len(groups.admitted) + len(groups.completed)
 
 
 def _group_by_outcome(unit: ReadUnit, command: AdmitMembers) -> _AdmissionGroups:
-    admitted, completed, refused, already_admitted = [], [], [], 0
+    admitted = []
+    completed = []
+    refused = []
+    already_admitted = 0
     for party, membership in load_parties_with_membership(unit, command.party_ids):
         if membership.state in ENDED or (
             membership.state in WAITING and _is_too_early(membership, command.admitted_on)

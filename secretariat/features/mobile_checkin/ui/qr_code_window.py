@@ -42,12 +42,15 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 REFRESH_INTERVAL_MS = 2_000
 _SILENT_AFTER = timedelta(seconds=30)
 _FIREWALL_ADVICE_AFTER = timedelta(minutes=1)
-_SIDE, _WIDTH, _HEIGHT = 264, 760, 410
+_SIDE = 264
+_WIDTH = 760
+_HEIGHT = 410
 
 
 def list_local_networks() -> list[tuple[str, str]]:
     """Return (IPv4 address, label) for each local network, Wi-Fi first, tunnels excluded."""
-    flag, kind = QNetworkInterface.InterfaceFlag, QNetworkInterface.InterfaceType
+    flag = QNetworkInterface.InterfaceFlag
+    kind = QNetworkInterface.InterfaceType
     names = {kind.Wifi: _("Wi-Fi"), kind.Ethernet: _("Cable")}
     candidates = [
         (
@@ -87,7 +90,8 @@ class LinkQrCode(QWidget):
         """Paint the link's QR code in black on white, aligned on device pixels."""
         if not self.link:
             return
-        code, ratio = qr_code(self.link), self.devicePixelRatioF()
+        code = qr_code(self.link)
+        ratio = self.devicePixelRatioF()
         image = QImage(code.bitmap, code.size, code.size, (code.size + 7) // 8, QImage.Format.Format_Mono)
         image.setColorTable([0xFFFFFFFF, 0xFF000000])
         whole = int(_SIDE * ratio)
@@ -135,8 +139,10 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self.setAttribute(Qt.WidgetAttribute.WA_QuitOnClose, False)
         self.setWindowTitle(_("Check-in on phones: {title}", title=event.title))
-        self._context, self._event = context, event
-        self._handle, self._error_text = _ServerHandle(), ""
+        self._context = context
+        self._event = event
+        self._handle = _ServerHandle()
+        self._error_text = ""
         self._promoted: list[PromotedParticipant] = []
         self._over = over
         self._build()
@@ -237,10 +243,8 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         if self._handle.server is None or not (new := self._handle.server.take_promoted()):
             return
         self._promoted += new
-        message, ids = (
-            build_promotion_message(self._promoted),
-            tuple(person.registration_id for person in self._promoted if person.email),
-        )
+        message = build_promotion_message(self._promoted)
+        ids = tuple(person.registration_id for person in self._promoted if person.email)
         self._context.notify(
             f"{self._event.title} · {message.text} · {message.detail}",
             kind="warning",
@@ -250,7 +254,8 @@ class MobileCheckInWindow(QWidget, ScanHandler):
 
     def _start_server(self) -> None:
         """Start listening on the selected network, with a new link."""
-        app, event_id = self._context.opened, self._event.id
+        app = self._context.opened
+        event_id = self._event.id
         self._handle.cancel()
         self._notify_promoted()
         handle = self._handle = _ServerHandle(self.network.value() or "")
@@ -273,7 +278,8 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         (self.back if self.server else self.close_button).setFocus()
 
     def _show(self) -> None:
-        server, count = self.server, self.network.count()
+        server = self.server
+        count = self.network.count()
         is_reached = server is not None and self.network.value() == self._handle.host
         trouble = self._describe_problem(is_reached)
         self.title.setText(_("Check-in on phones is off") if trouble and not server else _("Check-in on phones is on"))
@@ -314,7 +320,8 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         return self._error_text
 
     def _show_phones(self, server: MobileCheckInServer) -> None:
-        now, phones = self._context.opened.clock.now(), server.phones
+        now = self._context.opened.clock.now()
+        phones = server.phones
         silent = [phone.name for phone in phones if now - phone.last_seen_at > _SILENT_AFTER]
         count = len(phones) - len(silent)
         connected = ngettext("{count} phone connected", "{count} phones connected", count)

@@ -53,11 +53,14 @@ from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 _DEBOUNCE_MS = 300
-_INDENT, _RIGHT_MARGIN, _SCROLLBAR_WIDTH = 62, 16, 12
+_INDENT = 62
+_RIGHT_MARGIN = 16
+_SCROLLBAR_WIDTH = 12
 _PAUSE_MS = 400
 _LINK = re.compile(r"(https?://|www\.)[^\s/]+\.\S+")
 _END_OF_SENTENCE = re.compile(r"[.!?…]\s+")
-_DAY_WIDTH, _LINE_HEIGHT = 76, 20
+_DAY_WIDTH = 76
+_LINE_HEIGHT = 20
 
 
 class BlockDragHandle(ThemedIcon):
@@ -92,9 +95,11 @@ class BlockFrame(Panel):
 
     def __init__(self, block: BlockRow, body: QWidget) -> None:
         super().__init__("surface", margins=(0,), spacing=0)
-        self.block, self.body = block, body
+        self.block = block
+        self.body = body
         name = _(block.kind.label)
-        self.grip, self.box = BlockDragHandle(), QCheckBox()
+        self.grip = BlockDragHandle()
+        self.box = QCheckBox()
         self.box.setAccessibleName(name)
         self.box.setFixedWidth(28)
         self.note = ElidedLabel("", "small")
@@ -222,7 +227,8 @@ class NewsletterBlockList(ScrollColumn):
 
     def flush_move(self) -> None:
         """Emit ``moved`` now for the pending block move, if there is one."""
-        moved, self._moved = self._moved, None
+        moved = self._moved
+        self._moved = None
         if moved is not None:
             self._move_timer.stop()
             self.moved.emit(moved.block.id, self.frames.index(moved))
@@ -368,7 +374,8 @@ class UpcomingDatesBlock(QWidget):
     def show_dates(self, dates: Sequence[NewsletterProgrammeLine], dropped: Sequence[str]) -> None:
         """Show the upcoming dates and the titles of the cancelled ones (``dropped``)."""
         if (tuple(dates), tuple(dropped)) != (self._dates, self._dropped):
-            self._dates, self._dropped = tuple(dates), tuple(dropped)
+            self._dates = tuple(dates)
+            self._dropped = tuple(dropped)
             self._refresh()
 
     def set_selection_mode(self, is_choosing: bool) -> None:
@@ -461,7 +468,8 @@ class TenderForm(QWidget):
 
     def __init__(self, context: UiContext, tender: TenderRow, domains: Sequence[str]) -> None:
         super().__init__()
-        self._context, self.tender = context, tender
+        self._context = context
+        self.tender = tender
         self.form = form = FormWidget(context)
         form.add_text("title", _("Title"), required=True)
         self._link = QLineEdit()
@@ -550,7 +558,8 @@ class TenderForm(QWidget):
         self.closed.emit()
 
     def _remove(self) -> None:
-        newsletter, tender = self._context.opened.service(NewsletterService), self.tender
+        newsletter = self._context.opened.service(NewsletterService)
+        tender = self.tender
         act(
             self._context,
             lambda _progress: newsletter.remove_tender(tender.id),
@@ -618,7 +627,9 @@ class TendersBlock(QWidget):
 
     def show_tenders(self, issue: IssueDetail, domains: Sequence[str], *, is_read_only: bool) -> None:
         """Show the calls for tenders of an issue, leaving an open form untouched."""
-        self._domains, tenders, unreached_count = tuple(domains), issue.tenders, issue.without_domains_count
+        self._domains = tuple(domains)
+        tenders = issue.tenders
+        unreached_count = issue.without_domains_count
         self._unreached_label.setText(
             ngettext("{count} member without a domain", "{count} members without a domain", unreached_count)
         )
@@ -627,7 +638,8 @@ class TendersBlock(QWidget):
         set_shown(self.link, not is_read_only and self.form is None)
         if tenders == self._tenders and is_read_only == self._is_read_only:
             return
-        self._tenders, self._is_read_only = tenders, is_read_only
+        self._tenders = tenders
+        self._is_read_only = is_read_only
         clear_layout(self._lines)
         for tender in tenders:
             entry = ListEntryButton()

@@ -59,7 +59,9 @@ class NewsletterIssueHeader(PageHeader):
             IssueState.SKIPPED: (pgettext("letter", "Skipped"), "neutral", "none"),
         }[issue.state]
         if issue.state is IssueState.DRAFT and not has_recipients:
-            text, tone, sign = pgettext("letter", "Not ready"), "warn", "part"
+            text = pgettext("letter", "Not ready")
+            tone = "warn"
+            sign = "part"
         self.status.set_state(text, tone, sign)
 
 

@@ -73,7 +73,8 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 
-_WIDTH, _CARD_WIDTH = 488, 640
+_WIDTH = 488
+_CARD_WIDTH = 640
 _NO_LIMIT = 16_777_215
 _PARTS, _EMPTY = range(2)
 _IMAGE_PATTERNS = "*.png *.jpg *.jpeg"
@@ -107,8 +108,10 @@ class NewsletterPage(BaseComposerPage):
         self._pending_changes = 0
         self._deferred_action: Callable[[], object] | None = None
         self._write_anyway_week: date | None = None
-        self._is_new, self._is_checked = True, False
-        self.head, self.sent_footer = NewsletterIssueHeader(), SentIssueFooter()
+        self._is_new = True
+        self._is_checked = False
+        self.head = NewsletterIssueHeader()
+        self.sent_footer = SentIssueFooter()
         self.parts = NewsletterBlockEditor(self)
         self.subject = SubjectField(self.message.mail.subject, self.message.mail.card)
         self.empty = EmptyState("mail", "")
@@ -163,7 +166,8 @@ class NewsletterPage(BaseComposerPage):
         if block is None or not block.is_on or self.is_read_only:
             (self.sent_footer.next_button if self.sent_footer.isVisible() else self.message.mail.text).setFocus()
             return
-        field, is_new = self.parts.texts[block.id], block.is_last_weeks and block.id not in self.typed.texts
+        field = self.parts.texts[block.id]
+        is_new = block.is_last_weeks and block.id not in self.typed.texts
         QTimer.singleShot(0, field, lambda: field.focus_at_end(on_last_sentence=is_new))  # after layout
 
     def focus_areas(self) -> list[QWidget]:
@@ -285,7 +289,8 @@ class NewsletterPage(BaseComposerPage):
 
     def step(self, by: int) -> None:
         """Move the preview by the given number of readers, stopping at either end."""
-        chosen, current = self.recipients.selected(), self.current_recipient()
+        chosen = self.recipients.selected()
+        current = self.current_recipient()
         if current is not None:
             self.preview_recipient(chosen[min(max(chosen.index(current) + by, 0), len(chosen) - 1)].id)
 
@@ -341,7 +346,8 @@ class NewsletterPage(BaseComposerPage):
 
         The page reloads when all pending changes have finished.
         """
-        app, week = self.context.opened, self.issue.week
+        app = self.context.opened
+        week = self.issue.week
         self._pending_changes += 1
         self._is_checked = False
         self.validator.stop()
@@ -373,7 +379,8 @@ class NewsletterPage(BaseComposerPage):
 
     def run_default_action(self) -> None:
         """Handle Ctrl+Enter: save the call for tenders being edited, or else send the newsletter."""
-        form, focus = self.parts.tenders.form, QApplication.focusWidget()
+        form = self.parts.tenders.form
+        focus = QApplication.focusWidget()
         if form is not None and focus is not None and form.isAncestorOf(focus):
             form.save()
         else:
@@ -398,7 +405,8 @@ class NewsletterPage(BaseComposerPage):
             and not self.typed.texts
             and not self._pending_changes
         ):
-            action, self._deferred_action = self._deferred_action, None
+            action = self._deferred_action
+            self._deferred_action = None
             action()
 
     def _paste(self) -> None:
@@ -425,7 +433,8 @@ class NewsletterPage(BaseComposerPage):
         """Lay out the page. In a narrow window, « Aperçu » switches between the blocks and the preview."""
         if self.page_data is None:
             return
-        is_narrow, is_empty = self.width() < NARROW_COMPOSER_WIDTH, self._stack.currentIndex() == _EMPTY
+        is_narrow = self.width() < NARROW_COMPOSER_WIDTH
+        is_empty = self._stack.currentIndex() == _EMPTY
         is_read_only = not self.context.can_write(Permission.SECRETARIAT)
         is_sent = self.issue.state is IssueState.SENT
         is_preview = is_narrow and self.head.preview.isChecked() and not is_empty
@@ -469,12 +478,11 @@ class NewsletterBlockEditor(QObject):
 
     def __init__(self, page: NewsletterPage) -> None:
         super().__init__(page)
-        self._page, self._context = page, page.context
-        self.programme, self.newcomers, self.tenders = (
-            UpcomingDatesBlock(),
-            NewcomersBlock(),
-            TendersBlock(page.context),
-        )
+        self._page = page
+        self._context = page.context
+        self.programme = UpcomingDatesBlock()
+        self.newcomers = NewcomersBlock()
+        self.tenders = TendersBlock(page.context)
         self.texts: dict[int, NewsletterTextField] = {}
         self.add_button = self._build_add_button()
         self._add_row = wrap_layout(row(self.add_button, None, margins=(58, 10, 16, 10)))
@@ -515,8 +523,10 @@ class NewsletterBlockEditor(QObject):
 
     def _show_text(self, block: BlockRow, letters: NewsletterLetters, values: dict[str, Any]) -> None:
         """Show the draft or saved text of a block, unless the user is typing in it."""
-        field, typed = self.texts[block.id], self._page.typed.texts
-        text, has_cursor = typed.get(block.id, block.text), field.has_cursor
+        field = self.texts[block.id]
+        typed = self._page.typed.texts
+        text = typed.get(block.id, block.text)
+        has_cursor = field.has_cursor
         is_typed = has_cursor and (field.is_typing or block.id in typed)
         if field.is_new or (field.text() != text and not is_typed):
             field.set_template(letters.template, text, values, letters.stationery.association.member_kind)
@@ -674,7 +684,8 @@ class NewsletterTextDrafts:
     """Track the unsaved texts of an issue; ``texts`` maps block ids to them."""
 
     def __init__(self, page: NewsletterPage) -> None:
-        self._page, self._drafts = page, page.context.drafts
+        self._page = page
+        self._drafts = page.context.drafts
         self.texts: dict[int, str] = {}
         self._base_texts: dict[str, str] = {}  # saved text of each block when editing began
         self._saving: dict[int, str] = {}

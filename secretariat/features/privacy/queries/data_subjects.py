@@ -107,7 +107,9 @@ def load_organisation_subject(session: Session, party_id: int) -> DataSubjectRow
 
 class _DataSubjectLoader:
     def __init__(self, session: Session, today: date) -> None:
-        self._session, self._today, self._zone = session, today, ZoneInfo(load_time_zone(session))
+        self._session = session
+        self._today = today
+        self._zone = ZoneInfo(load_time_zone(session))
         self._by_party: dict[int, _PersonAccumulator] = {}
         self._by_name = NamesakeGroups[_PersonAccumulator]()
         self._by_email: dict[str, list[_PersonAccumulator]] = {}
@@ -169,7 +171,8 @@ class _DataSubjectLoader:
         )
         periods = {row.party_id: row for row in self._session.execute(query)}
         for party_id in periods.keys() & self._by_party.keys():
-            person, row = self._by_party[party_id], periods[party_id]
+            person = self._by_party[party_id]
+            row = periods[party_id]
             person.number = row.number
             if row.state in ENDED or row.state is State.PROSPECT:
                 person.add_past_role(
@@ -186,7 +189,8 @@ class _DataSubjectLoader:
             (person.id, row.email.casefold()) for person, row in posts if (row.until or date.max) >= self._today
         }
         for person, row in posts:
-            firm, name = periods.get(row.organisation_id), self._firms[row.organisation_id]
+            firm = periods.get(row.organisation_id)
+            name = self._firms[row.organisation_id]
             self._add_email(person, row.email)
             person.organisation = person.organisation if person.active_role else name
             if row.until is not None and row.until < self._today:
@@ -245,7 +249,9 @@ class _DataSubjectLoader:
 
     def _collect_registrations(self) -> None:
         """Collect the guests, and each known person's last event without walking through years of registrations."""
-        model, is_named = Registration, Registration.folded_name != ""  # anonymised registrations have no name
+        # anonymised registrations have no name
+        model = Registration
+        is_named = Registration.folded_name != ""
         last_events = select(model.person_id, func.max(Event.ends_at)).join(Event, Event.id == model.event_id)
         # The retention of a person with an active role has not begun, whatever events they attended.
         for ids in chunk_ids([party_id for party_id, known in self._by_party.items() if not known.active_role]):
@@ -276,7 +282,8 @@ class _DataSubjectLoader:
         for row in sorted(
             self._session.execute(query), key=lambda registration: bool(parse_companion_host(registration.name))
         ):
-            person, day = self._by_party.get(row.person_id), self._to_local_date(row.ends_at)
+            person = self._by_party.get(row.person_id)
+            day = self._to_local_date(row.ends_at)
             # a registration named only after the guest's host belongs to that host
             if row.person_id is None:
                 host = parse_companion_host(row.name)
@@ -360,7 +367,8 @@ class _DataSubjectLoader:
             invoices = select(Invoice).where(Invoice.party_id.in_(select(Erasure.party_id))).order_by(Invoice.issued_on)
             last_invoices = {invoice.party_id: invoice for invoice in self._session.scalars(invoices)}
         for party_id, last in last_invoices.items():
-            name, until = last.particulars["name"], years_after(last.issued_on, VOUCHER_YEARS)
+            name = last.particulars["name"]
+            until = years_after(last.issued_on, VOUCHER_YEARS)
             if self._erased[party_id] <= until < self._today:
                 yield DataSubjectRow(
                     id=party_id,
@@ -426,7 +434,8 @@ def _build_row(person: _PersonAccumulator, years: dict[RetentionCategory, int]) 
         if since != date.min
     }
     category = None if person.active_role else max(ends, key=ends.__getitem__)
-    until, reprieve = ends[category] if category else None, person.reprieve
+    until = ends[category] if category else None
+    reprieve = person.reprieve
     is_reprieved = until is not None and reprieve is not None and reprieve.until > until
     email = min(person.emails, key=person.left_emails.__contains__, default="")
     return DataSubjectRow(
@@ -453,7 +462,8 @@ def _build_row(person: _PersonAccumulator, years: dict[RetentionCategory, int]) 
 
 def load_subjects_by_id(session: Session, person_ids: Collection[int], today: date) -> dict[int, DataSubjectRow]:
     """Map ids to people or organisations, following merges. Raises ``NotFoundError``."""
-    all_subjects, subjects = {subject.id: subject for subject in load_data_subjects(session, today)}, {}
+    all_subjects = {subject.id: subject for subject in load_data_subjects(session, today)}
+    subjects = {}
     for requested_id in person_ids:
         key = resolve_merged_party_id(session, requested_id) if requested_id > 0 else requested_id
         if (person := all_subjects.get(key) or load_organisation_subject(session, key)) is None:

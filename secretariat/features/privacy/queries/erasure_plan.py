@@ -169,7 +169,8 @@ def _search_sent_messages(
 
     The first and last attachments stand for a whole mailing; others are read only if their message mentions the people.
     """
-    session, own_messages = scan.session, scan.owners[Message.__tablename__]
+    session = scan.session
+    own_messages = scan.owners[Message.__tablename__]
     query = select(MessageFile.__table__, Message.mailing_id).join(Message, Message.id == MessageFile.message_id)
     parts = [row for row in session.execute(query.order_by(MessageFile.id)) if row.message_id not in own_messages]
     texts = [row for row in parts if not row.name and row.media_type == TEXT_MEDIA_TYPE]

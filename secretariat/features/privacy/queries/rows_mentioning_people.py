@@ -79,7 +79,9 @@ class PersonalDataScan:
         keeping_names: bool = False,
         with_firm_details: bool = False,
     ) -> None:
-        self.session, self.people, self.today = session, people, today
+        self.session = session
+        self.people = people
+        self.today = today
         self.owners: defaultdict[str, dict[int, int]] = defaultdict(dict)
         self.rows: defaultdict[str, dict[int, Values]] = defaultdict(dict)
         self.deleted_rows: defaultdict[str, dict[int, Values]] = defaultdict(dict)
@@ -153,7 +155,8 @@ class PersonalDataScan:
 
     def _claim_family_messages(self) -> set[int]:
         """Count as the people's own the mail recorded for a relative that greets or names them; return its ids."""
-        parties, message_ids = self.owners[Party.__tablename__], set()
+        parties = self.owners[Party.__tablename__]
+        message_ids = set()
         query = select(Message.id, Message.party_id, Message.relative_ids).where(Message.relative_ids.is_not(None))
         for message_id, party_id, relative_ids in self.session.execute(query):
             if party_id not in parties and (named_ids := parties.keys() & (relative_ids or ())):
@@ -168,7 +171,8 @@ class PersonalDataScan:
         return self._deleted[spec.name]
 
     def _find_owned_rows(self, spec: PersonalDataSpec) -> None:
-        table, owners = spec.table, self.owners[spec.name]
+        table = spec.table
+        owners = self.owners[spec.name]
         for attribute in spec.whose:
             column = get_mapped_column(attribute)
             if column.table is not table:
@@ -197,14 +201,16 @@ class PersonalDataScan:
             if person.id in parties and parties[person.id]["name"] != person.name:
                 self._add_traces(person.id, iter_name_traces(person.name))
         for spec in _IDENTIFYING_SPECS:
-            owners, rows = self.owners[spec.name], self.rows[spec.name] | self.deleted_rows[spec.name]
+            owners = self.owners[spec.name]
+            rows = self.rows[spec.name] | self.deleted_rows[spec.name]
             rows = {id_: row for id_, row in rows.items() if row.get("folded_name") != ""}  # not anonymous yet
             for row_id, row in rows.items():
                 self._add_traces(owners[row_id], _iter_traces(spec, row))
             for row_id, before, _at in reversed(list(iter_former_values(self.session, spec.table, rows))):
                 rows[row_id] = {**rows[row_id], **before}
                 self._add_traces(owners[row_id], _iter_traces(spec, rows[row_id]))
-        lent, claimed = self._find_lent_addresses(), self._claim_firm_details()
+        lent = self._find_lent_addresses()
+        claimed = self._claim_firm_details()
         for spec in _IDENTIFYING_SPECS:
             seen = set()
             for row in map(dict, self.session.execute(_select_identifiers(spec)).mappings()):
@@ -225,7 +231,8 @@ class PersonalDataScan:
 
     def _claim_firm_details(self) -> dict[int, list[str]]:
         """Fill ``firm_details``, and return the columns that count as the people's own, by organisation id."""
-        table, claimed = get_data_spec(Contact).table, defaultdict(list)
+        table = get_data_spec(Contact).table
+        claimed = defaultdict(list)
         links = self.rows[table.name] | self.deleted_rows[table.name]
         people = {row["organisation_id"]: self.owners[table.name][id_] for id_, row in links.items()}
         names = {person.id: split_full_name(person.name) for person in self.people}
@@ -270,15 +277,15 @@ class PersonalDataScan:
         def addresses(*kinds: type[Record]) -> set[str]:
             return {row["email"].casefold() for kind in kinds for row in self.rows[kind.__tablename__].values()} - {""}
 
-        record_addresses, registrations = addresses(Party, Contact), defaultdict(list)
-        own_addresses, query = (
-            record_addresses | addresses(Registration),
-            _select_identifiers(get_data_spec(Registration)),
-        )
+        record_addresses = addresses(Party, Contact)
+        registrations = defaultdict(list)
+        own_addresses = record_addresses | addresses(Registration)
+        query = _select_identifiers(get_data_spec(Registration))
         for row in self.session.execute(query.order_by(Registration.id)):
             if row.email.casefold() in own_addresses:
                 registrations[row.email.casefold()].append(row)
-        own, lent = self.owners[Registration.__tablename__], set()
+        own = self.owners[Registration.__tablename__]
+        lent = set()
         for address, rows in registrations.items():
             bearers = [row for row in rows if email_contains_name(address, split_full_name(row.name).last_name)]
             if (bearers or rows)[0].id in own or (address in record_addresses and not bearers):
@@ -286,7 +293,8 @@ class PersonalDataScan:
         return lent
 
     def _find_related_people(self) -> None:
-        firms, contacts = defaultdict(set), Contact.__tablename__
+        firms = defaultdict(set)
+        contacts = Contact.__tablename__
         for id_, row in (self.rows[contacts] | self.deleted_rows[contacts]).items():
             firms[row["organisation_id"]].add(self.owners[contacts][id_])
         for id_, row in load_rows_by_column(self.session, get_data_spec(Party).table, firms).items():
@@ -313,11 +321,9 @@ class PersonalDataScan:
         self.traces.mark_shared(_iter_traces(spec, row))
 
     def _search_table(self, spec: PersonalDataSpec) -> None:
-        table, owners, identifying_columns = (
-            spec.table,
-            self.owners[spec.name],
-            [attribute.key for attribute in spec.known_by],
-        )
+        table = spec.table
+        owners = self.owners[spec.name]
+        identifying_columns = [attribute.key for attribute in spec.known_by]
         matching_ids = set()
         query = select(table.c.id, *(table.c[name] for name in spec.text_columns))
         for row_id, *texts in self.session.execute(query).yield_per(1_000):
@@ -332,7 +338,8 @@ class PersonalDataScan:
                 owners[row_id] = key
         for row_id, row in self._load_deleted_rows(spec).items() if identifying_columns else ():
             if row_id not in owners and (key := self._find_owner(row, identifying_columns)) is not None:
-                owners[row_id], self.deleted_rows[spec.name][row_id] = key, row
+                owners[row_id] = key
+                self.deleted_rows[spec.name][row_id] = row
 
     def _find_owner(self, row: Values, columns: Sequence[str]) -> int | None:
         return next(

@@ -23,7 +23,8 @@ _MAX_GAP = 4  # characters between two words of one trace, e.g. « ) » or a lin
 _MIN_VALUE_LENGTH = 6
 _CIVILITIES = ("m", "mr", "mme", "mlle", "monsieur", "madame", "mademoiselle")
 _FRENCH_PHONE = re.compile(r"\+(?:33|262|590|594|596)(\d{9})|\+687(\d{6})")
-_EMAIL_START, _EMAIL_END = re.compile(r"[\w.+-]*$"), re.compile(r"[\w.+-]*@[\w-]+(?:\.[\w-]+)+")
+_EMAIL_START = re.compile(r"[\w.+-]*$")
+_EMAIL_END = re.compile(r"[\w.+-]*@[\w-]+(?:\.[\w-]+)+")
 _CONTEXT_LENGTH = 70
 
 
@@ -61,7 +62,8 @@ def iter_name_traces(name: str, first_name: str = "", last_name: str = "") -> It
     """Yield the spellings of a name to search for; ``name`` is split if no last name is given."""
     if not last_name:
         _civility, first_name, last_name, _behind = split_full_name(name)
-    first, last = compute_trace_key(first_name), compute_trace_key(last_name)
+    first = compute_trace_key(first_name)
+    last = compute_trace_key(last_name)
     if first and last:
         yield from (PersonalDataTrace(key, TraceKind.NAME, name) for key in (first + last, last + first))
         if (turned := "".join(reversed(split_words(last_name)))) != last:  # « Martin Durand », « Durand Martin »
@@ -148,7 +150,9 @@ class TraceMatcher:
             for _start, _end, candidate in self._iter_spans(split_words(text))
         ):
             return []
-        matches, parts, next_free = [], list(_WORD.finditer(text)), 0
+        matches = []
+        parts = list(_WORD.finditer(text))
+        next_free = 0
         for start, end, entry in self._iter_spans([_normalize_word(part[0]) for part in parts]):
             is_ordinary_word = (
                 entry.form is TraceKind.HALF and owner_id not in entry.keys and entry.keys.isdisjoint(related)
@@ -174,7 +178,8 @@ class TraceMatcher:
         hit = next(iter(self.find_matches(text)), None)
         if hit is None:
             return ""
-        before, after = text[: hit.start].rpartition("\n")[2], text[hit.end :].partition("\n")[0]
+        before = text[: hit.start].rpartition("\n")[2]
+        after = text[hit.end :].partition("\n")[0]
         before = "… " + before[-_CONTEXT_LENGTH:].partition(" ")[2] if len(before) > _CONTEXT_LENGTH else before
         after = after[:_CONTEXT_LENGTH].rpartition(" ")[0] + " …" if len(after) > _CONTEXT_LENGTH else after
         return " ".join(f"{before}{text[hit.start : hit.end]}{after}".split())
@@ -182,7 +187,8 @@ class TraceMatcher:
     def _redact_text(
         self, text: str, pseudonyms: Mapping[int, str], owner_id: int | None, related: Collection[int]
     ) -> str:
-        parts, end = [], 0
+        parts = []
+        end = 0
         for hit in self.find_matches(text, owner_id, related):
             if hit.start < end:  # inside an e-mail address that was already erased
                 continue
@@ -202,7 +208,9 @@ class TraceMatcher:
     def _iter_spans(self, parts: Sequence[str]) -> Iterator[tuple[int, int, _TraceEntry]]:
         """Yield (start, end, entry) for word runs that spell a trace, left to right, longest first."""
         for start in [start for start, part in enumerate(parts) if part in self._prefixes]:
-            spans, spelt, end = [], "", start
+            spans = []
+            spelt = ""
+            end = start
             while end < len(parts) and (spelt := spelt + parts[end]) in self._prefixes:
                 end += 1
                 if spelt in self._entries:
@@ -212,7 +220,8 @@ class TraceMatcher:
 
 def collect_strings(value: Any) -> list[str]:
     """Return all non-empty strings in nested dicts, lists and tuples, dict keys included."""
-    strings, queue = [], [value]
+    strings = []
+    queue = [value]
     for item in queue:
         if isinstance(item, str):
             strings += [item] if item else []
@@ -242,7 +251,8 @@ def _is_plausible_match(parts: Sequence[re.Match[str]], form: TraceKind) -> bool
     gaps = [text[left.end() : right.start()] for left, right in pairwise(parts)]
     if any(len(gap) > _MAX_GAP for gap in gaps):
         return False
-    first, last = parts[0][0], parts[-1][0]
+    first = parts[0][0]
+    last = parts[-1][0]
     if form is TraceKind.POLITE:
         is_initial = len(first) == 1 and first != "M"
         return bool(gaps) and last[0].isupper() and (not is_initial or (first.isupper() and gaps[0][0] == "."))

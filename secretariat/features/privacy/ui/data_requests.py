@@ -217,7 +217,8 @@ class GdprRequestsSection(PrivacySection):
         )
 
     def _show_data(self, data: tuple[tuple[DataRequestRow, ...], tuple[DataSubjectRow, ...]]) -> None:
-        is_first, (rows, self._people) = self._people is None, data
+        is_first = self._people is None
+        rows, self._people = data
         new_ids = [request.id for request in rows if request.id not in {listed.id for listed in self.model.rows}]
         self._show_rows(rows)
         if rows and (new_ids or self.view.current_row() is None):

@@ -60,7 +60,8 @@ class PersonalDataSummary(QWidget):
         self, consent: Callable[[str, bool], Any] | None, request: Callable[[], Any], unused_purposes: Collection[str]
     ) -> None:
         super().__init__()
-        self._consent, self._request = consent, request
+        self._consent = consent
+        self._request = request
         self._unused_purposes = unused_purposes
         self._box = column(spacing=10)
         self.setLayout(self._box)
@@ -76,7 +77,8 @@ class PersonalDataSummary(QWidget):
         """Show a person's data; an unchanged dossier is not redrawn."""
         if dossier == self._dossier:
             return
-        self._dossier, person = dossier, dossier.person
+        self._dossier = dossier
+        person = dossier.person
         clear_layout(self._box)
         state = Pill(person.standing, "warn" if person.until and person.until < dossier.on else "neutral", small=True)
         subtitle = " · ".join(filter(None, (person.organisation, person.email)))
@@ -186,7 +188,8 @@ class PersonalDataBrowserSection(PrivacySection):
 
     def open_person(self, person_id: int | None) -> None:
         """Show one person's data, or the list if ``person_id`` is None."""
-        self.person_id, self.dossier = person_id, None
+        self.person_id = person_id
+        self.dossier = None
         self.strip.hide()
         self.summary.show_loading()
         self._update_visibility()
@@ -241,7 +244,8 @@ class PersonalDataBrowserSection(PrivacySection):
         return self.dossier.person
 
     def _build_export_callback(self) -> Any:
-        app, person_id = self.app, self._get_person().id
+        app = self.app
+        person_id = self._get_person().id
         return lambda target, _progress=None: app.privacy.write_dossier(person_id, target)
 
     def _format_title(self) -> str:
@@ -259,7 +263,8 @@ class PersonalDataBrowserSection(PrivacySection):
         )
 
     def _save_data(self) -> None:
-        title, write = self._format_title(), self._build_export_callback()
+        title = self._format_title()
+        write = self._build_export_callback()
         target: Path | None = self.context.ask_save(self, _("Save as"), f"{title}.json", [(_("Data file"), "*.json")])
         if target is not None:
 

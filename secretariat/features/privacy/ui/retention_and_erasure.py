@@ -59,7 +59,9 @@ class ErasureDialog(ModalDialog):
             format_list(names) if len(names) <= _MAX_LISTED_NAMES else ", ".join((*names[:_MAX_LISTED_NAMES], "…"))
         )
         super().__init__(parent, title, name_list if len(names) > 1 else "", size=QSize(720, 560))
-        self._context, self._then, self._ids = context, then, [person.id for person in people]
+        self._context = context
+        self._then = then
+        self._ids = [person.id for person in people]
         self.strip = ResultStrip("info", _("Looking through the file"))
         self.plan_panel = Panel("surface", margins=(0, 0, 8, 0), spacing=12)
         self.documents = QCheckBox(_("Remove these documents too"), self)
@@ -132,7 +134,8 @@ class ErasureDialog(ModalDialog):
         show_added_widgets(self.plan_panel.layout())  # type: ignore[arg-type]
 
     def _erase(self) -> None:
-        context, app = self._context, self._context.opened
+        context = self._context
+        app = self._context.opened
         work = partial(
             app.anonymise,
             self._ids,
@@ -216,7 +219,8 @@ def open_erasure_dialog(
     return dialog
 
 
-_EXPIRED, _UPCOMING = "over", "next"
+_EXPIRED = "over"
+_UPCOMING = "next"
 
 
 class ExpiredRetentionSection(PrivacySection):
@@ -261,7 +265,8 @@ class ExpiredRetentionSection(PrivacySection):
 
     def _show_people(self, rows: tuple[DataSubjectRow, ...]) -> None:
         self._rows = rows
-        today, is_over = self.context.today(), self.list_selector.current() == _EXPIRED
+        today = self.context.today()
+        is_over = self.list_selector.current() == _EXPIRED
         visible_rows = [person for person in rows if person.until is not None and (person.until < today) == is_over]
         self.model.replace(visible_rows)
         empty_text = _("No retention period has ended.") if is_over else _("No retention period has started.")
@@ -283,7 +288,8 @@ class ExpiredRetentionSection(PrivacySection):
 
     def _update_count(self) -> None:
         self.strip.hide()
-        ticked, count = sum(map(self._is_ticked, self.model.rows)), len(self.model.rows)
+        ticked = sum(map(self._is_ticked, self.model.rows))
+        count = len(self.model.rows)
         self.count.setText(ngettext("{count} ticked of {total}", "{count} ticked of {total}", ticked, total=count))
 
     def _get_ticked_or_warn(self) -> tuple[DataSubjectRow, ...]:

@@ -43,7 +43,8 @@ from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
 
 ProjectActionHandler = Callable[..., Any]
 """Callback taking a ``ProjectPageAction`` and, optionally, the review or follow-up concerned."""
-_RIGHT, _TOP = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter, Qt.AlignmentFlag.AlignTop
+_RIGHT = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
+_TOP = Qt.AlignmentFlag.AlignTop
 
 
 def _build_card(
@@ -53,10 +54,8 @@ def _build_card(
     icon: str = "",
     needs: Permission | None = Permission.SECRETARIAT,
 ) -> tuple[CardPanel, SectionTitle]:
-    card, heading = (
-        CardPanel(margins=(16, 10, 16, 12), spacing=6),
-        SectionTitle(title, link=link, on_link=on, needs=needs, icon=icon, role="sub"),
-    )
+    card = CardPanel(margins=(16, 10, 16, 12), spacing=6)
+    heading = SectionTitle(title, link=link, on_link=on, needs=needs, icon=icon, role="sub")
     if heading.link is not None:
         heading.link.setAccessibleDescription(title)
     card.add(heading)
@@ -115,7 +114,9 @@ def build_scores_card(project: ProjectRow, on_action: ProjectActionHandler) -> C
     if project.proposal is not None:
         text, tone, sign = workflow_display.get_opinion_pill(project.proposal)
         heading.insert(Pill(_("Suggested: {opinion}", opinion=text.lower()), tone, sign, small=True))
-    table, grid, disputed_indexes = QGridLayout(), project.grid, find_disputed_criteria(project.mark_sets)
+    table = QGridLayout()
+    grid = project.grid
+    disputed_indexes = find_disputed_criteria(project.mark_sets)
     set_layout_spacing(table, spacing=3)
     table.setHorizontalSpacing(16)
     table.setColumnStretch(0, 1)
@@ -262,7 +263,8 @@ def build_project_deadlines_card(project: ProjectRow, delays: ProjectLeadTimes, 
         heading.link.setText(_("Show the calculation") if explanation.isHidden() else _("Hide the calculation"))
 
     card, heading = _build_card(_("Project deadlines"), _("Show the calculation"), toggle)
-    days, current = project.days, project.current_opinion if project.stage is not ProjectStage.READY else None
+    days = project.days
+    current = project.current_opinion if project.stage is not ProjectStage.READY else None
     is_voted = current is not None and current.is_voted
     is_over = is_voted or project.stop is not None
     meeting_note = ""
@@ -320,7 +322,9 @@ def build_committee_card(opinion: OpinionRow, on_action: ProjectActionHandler) -
     return card
 
 
-_RIGHT_WIDTH, _STACKED_BELOW, _UNLIMITED_WIDTH = 320, 820, 16_777_215
+_RIGHT_WIDTH = 320
+_STACKED_BELOW = 820
+_UNLIMITED_WIDTH = 16_777_215
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -370,7 +374,8 @@ class ProjectView(QFrame):
             return
         if self.project is None or self.project.id != project.id:
             self._scroller.verticalScrollBar().setValue(0)
-        self.project, self._shown_state = project, (project, loaded.rules, loaded.today)
+        self.project = project
+        self._shown_state = (project, loaded.rules, loaded.today)
         self.heading.title.setText(project.title)
         self._update_heading()
         self.rail.set_steps(workflow_display.build_project_steps(project, loaded.today))
@@ -379,10 +384,8 @@ class ProjectView(QFrame):
         restrict(self._next_action.permission, self.main)
         if (focused := QApplication.focusWidget()) is not None and self._scroller.isAncestorOf(focused):
             self.main.setFocus()
-        on_action, opinions = (
-            self._request_action,
-            [opinion for opinion in project.opinions if opinion.figures or opinion.is_awaited],
-        )
+        on_action = self._request_action
+        opinions = [opinion for opinion in project.opinions if opinion.figures or opinion.is_awaited]
         left = [build_opinion_card(project, opinion, on_action) for opinion in opinions[-1:]]
         if project.granted_on or (project.label is not None and (project.label.notified_on or project.follow_ups)):
             left.append(build_follow_up_card(project, loaded.currency, on_action, self.news_removed.emit))

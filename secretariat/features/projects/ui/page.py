@@ -70,7 +70,8 @@ class ProjectsPage(MasterDetailPage):
             group=workflow_display.get_project_group,
         )
         self.table = RowTableView(self.model, row_height=48, name=_("Labelled projects"))
-        self.view, self.empty = ProjectView(), EmptyState("tag", "")
+        self.view = ProjectView()
+        self.empty = EmptyState("tag", "")
         self._stack = make_stack(make_centred_panel(self.empty, "window"), self.view)
         top = Panel("surface", margins=(12,), spacing=0)
         top.add(self.search)
@@ -141,7 +142,8 @@ class ProjectsPage(MasterDetailPage):
         """Select the pending project, else the previously shown one, else the first."""
         if self._loaded is None:
             return
-        rows, previous = self.table.shown_rows(), self.view.project
+        rows = self.table.shown_rows()
+        previous = self.view.project
         if self._pending_id is not None and self.table.select_id(self._pending_id):
             self._pending_id = None
         elif rows and self.table.current_row() is None and not (previous and self.table.select_id(previous.id)):
@@ -179,10 +181,13 @@ class ProjectsPage(MasterDetailPage):
 
     def run_project_action(self, action: ProjectPageAction, target: Any = None) -> None:
         """Run an action on the displayed project, or explain which step must come first."""
-        project, app = self._get_shown_project(), self.app
+        project = self._get_shown_project()
+        app = self.app
         if project is None or not self.context.check_permission(action.permission):
             return
-        current, forms, go = project.current_opinion, self._create_forms(), self.context.go_to
+        current = project.current_opinion
+        forms = self._create_forms()
+        go = self.context.go_to
         if obstacle := _find_obstacle(project, action):
             self.context.notify(obstacle, kind="refused")
         elif action in (ProjectPageAction.EDIT, ProjectPageAction.AGAIN):
@@ -259,7 +264,9 @@ class ProjectsPage(MasterDetailPage):
 
     def build_actions_menu(self) -> QMenu:
         """Build the menu of secondary actions on the displayed project."""
-        menu, project, go = PlainMenu(self), self._get_shown_project(), self.context.go_to
+        menu = PlainMenu(self)
+        project = self._get_shown_project()
+        go = self.context.go_to
         if project is None:
             return menu
         stage = project.stage
@@ -296,7 +303,9 @@ class ProjectsPage(MasterDetailPage):
 
     def build_documents_menu(self) -> QMenu:
         """Build the menu of the displayed project's printable documents."""
-        menu, project, service = PlainMenu(self), self._get_shown_project(), self.app.service(ProjectsService)
+        menu = PlainMenu(self)
+        project = self._get_shown_project()
+        service = self.app.service(ProjectsService)
         if project is None:
             return menu
 
@@ -313,7 +322,8 @@ class ProjectsPage(MasterDetailPage):
                 ),
             ).setVisible(bool(is_available))
 
-        label, current = project.label, project.current_opinion
+        label = project.label
+        current = project.current_opinion
         meeting_id = current.meeting_id if current is not None else 0
         add_document(
             _("Label certificate"),
@@ -337,7 +347,8 @@ class ProjectsPage(MasterDetailPage):
 
 def _find_obstacle(project: ProjectRow, action: ProjectPageAction) -> str:
     """Return why an action is not possible now, or an empty string."""
-    stage, current = project.stage, project.current_opinion
+    stage = project.stage
+    current = project.current_opinion
     if action in (
         ProjectPageAction.EDIT,
         ProjectPageAction.AGAIN,

@@ -76,7 +76,9 @@ def get_opinion_pill(opinion: Opinion) -> tuple[str, str, str]:
 
 def get_project_state_pill(project: ProjectRow) -> tuple[str, str, str]:
     """Return the (text, tone, symbol) of a project's status pill."""
-    stage, current, text = project.stage, project.current_opinion, projects_text.format_project_state(project)
+    stage = project.stage
+    current = project.current_opinion
+    text = projects_text.format_project_state(project)
     if stage is ProjectStage.CLOSED:
         return text, "neutral", "none"
     if stage is ProjectStage.TO_NOTIFY:
@@ -101,7 +103,8 @@ def get_opinion_vote_pill(opinion: OpinionRow) -> tuple[str, str, str]:
 
 def choose_next_project_action(project: ProjectRow, today: date) -> ProjectPageAction:
     """Return the next workflow action for a project, as offered by the main button."""
-    stage, current = project.stage, project.current_opinion
+    stage = project.stage
+    current = project.current_opinion
     if project.stop is not None:
         return ProjectPageAction.RESUME
     if stage is ProjectStage.TO_NOTIFY and current is not None:
@@ -143,7 +146,9 @@ def choose_next_project_action(project: ProjectRow, today: date) -> ProjectPageA
 
 def build_project_steps(project: ProjectRow, today: date) -> list[ProgressStep]:
     """Build the workflow steps of a project (NET-32), each keyed by the name of its action."""
-    current, days, score = project.current_opinion, project.days, project.note
+    current = project.current_opinion
+    days = project.days
+    score = project.note
     voted = current if current is not None and current.is_voted and project.stage is not ProjectStage.READY else None
     submitted = current if current is not None and project.stage is not ProjectStage.READY else None
 
@@ -153,7 +158,8 @@ def build_project_steps(project: ProjectRow, today: date) -> list[ProgressStep]:
     def format_deadline(day: date | None) -> str:
         return _("until {date}", date=format_short_day_month(day, today)) if day else ""
 
-    count, news = len(project.reviews), project.follow_up_on
+    count = len(project.reviews)
+    news = project.follow_up_on
     step_specs: tuple[tuple[ProjectPageAction, str, bool, str], ...] = (
         (
             ProjectPageAction.EDIT,

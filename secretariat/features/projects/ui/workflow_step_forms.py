@@ -76,7 +76,9 @@ class ProjectForms:
     """Open one form per method; the caller loads the choices beforehand."""
 
     def __init__(self, page: MasterDetailPage, loaded: ProjectsPageData) -> None:
-        self._page, self._loaded, self._service = page, loaded, page.app.service(ProjectsService)
+        self._page = page
+        self._loaded = loaded
+        self._service = page.app.service(ProjectsService)
 
     def _build_date_edit(self, tense: DateTense) -> DateEdit:
         return DateEdit(tense, today=self._page.context.today)
@@ -170,7 +172,8 @@ class ProjectForms:
 
     def open_rapporteurs_form(self, project: ProjectRow, people: Sequence[CommitteePersonChoice]) -> None:
         """Open the form that appoints a project's two reviewers among ``people``."""
-        form, values = FormWidget(), dict[str, Any]()
+        form = FormWidget()
+        values = dict[str, Any]()
         field_titles = {"first_id": _("First rapporteur"), "second_id": _("Second rapporteur")}
         for (key, title), review in zip(field_titles.items(), (*project.reviews, None, None), strict=False):
             field = build_person_picker(people)
@@ -202,7 +205,9 @@ class ProjectForms:
 
     def open_marks_form(self, project: ProjectRow, review: ReviewRow) -> None:
         """Open the form of a reviewer's marks, with a score that updates while typing."""
-        form, grid, score_label = FormWidget(), project.grid, label("", "strong")
+        form = FormWidget()
+        grid = project.grid
+        score_label = label("", "strong")
         keys = [f"mark_{rank}" for rank in range(len(grid.criteria))]
         for key, (name, weight) in zip(keys, grid.criteria, strict=True):
             title = _("{name} (weight {weight})", name=name, weight=weight)
@@ -254,7 +259,9 @@ class ProjectForms:
         members is asked who sits on it.
         """
         meetings, committees, last_id, people = choices
-        form, today, latest = FormWidget(), self._loaded.today, project.days.committee_on if project.days else None
+        form = FormWidget()
+        today = self._loaded.today
+        latest = project.days.committee_on if project.days else None
         eligible = [choice for choice in meetings if choice.held_on <= (project.closes_on or date.max)]
         meeting = ComboField(
             [
@@ -331,7 +338,8 @@ class ProjectForms:
 
     def open_opinion_form(self, project: ProjectRow) -> None:
         """Open the form of the committee's opinion; texts already adopted are read-only."""
-        current, form = project.current_opinion, FormWidget()
+        current = project.current_opinion
+        form = FormWidget()
         assert current is not None
         if current.is_amended or (current.is_voted and not current.is_given):
             form.add_widget(label(_("{title}: {text}", title=_("Resolution"), text=current.voted_text), wrap=True))
@@ -370,7 +378,8 @@ class ProjectForms:
 
     def open_follow_up_form(self, project: ProjectRow, existing: FollowUpRow | None) -> None:
         """Open the form that adds or corrects a project's progress report."""
-        form, last = FormWidget(), existing or next(reversed(project.follow_ups), None)
+        form = FormWidget()
+        last = existing or next(reversed(project.follow_ups), None)
         form.add("noted_on", _("Day"), self._build_date_edit(DateTense.PAST), 4, required=True)
         form.add("advance", _("Project progress"), EnumField(ProjectProgress, get_choice_labels(ProjectProgress)), 8)
         form.add("aid", _("Total aid obtained"), self._build_money_edit(), 4)
@@ -424,7 +433,9 @@ class ProjectForms:
 
     def open_rules_form(self) -> None:
         """Open the form of the scoring grid, its thresholds and the lead times."""
-        form, rules, values = FormWidget(), self._loaded.rules, dict[str, Any]()
+        form = FormWidget()
+        rules = self._loaded.rules
+        values = dict[str, Any]()
         form.add_section(_("Scoring grid"))
         ranks = range(MAX_CRITERIA)
         for rank, (name, weight) in zip(ranks, (*rules.grid.criteria, *[("", None)] * MAX_CRITERIA), strict=False):

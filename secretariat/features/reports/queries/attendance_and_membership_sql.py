@@ -144,7 +144,8 @@ def load_participations(session: Session, span: AccountingPeriod, now: datetime)
     for id_, event_id, person_id, folded, name, firm_id, firm, price in session.execute(
         query.order_by(Event.starts_at, Event.id, registration.id)
     ).all():
-        event, member_id = events[event_id], None
+        event = events[event_id]
+        member_id = None
         # the organisation's membership takes precedence
         for period in by_party[person_id] + by_party[firm_id]:
             if period.covers(event.held_on):

@@ -80,7 +80,8 @@ def list_events(context: ReportContext, span: AccountingPeriod) -> str:
     for held in sorted(group_by_key(events, lambda event: event.kind).values(), key=len, reverse=True):
         total = sum(present[event.id] for event in held)
         counts = (ngettext("{count} event", "{count} events", len(held)), format_participations(total) if total else "")
-        kind, series = format_event_kind_plural(held[0].kind, held[0].kind_name), _group_by_title(held)
+        kind = format_event_kind_plural(held[0].kind, held[0].kind_name)
+        series = _group_by_title(held)
         titles = _shorten_titles([same[0].title for same in series], kind)
         separator = " · " if any("," in title for title in titles) else ", "
         names = separator.join(f"{title} ({_format_dates(same)})" for title, same in zip(titles, series, strict=True))
@@ -93,7 +94,8 @@ def _shorten_titles(titles: Sequence[str], kind: str) -> list[str]:
     """Remove the opening words that all titles share, if they name the kind; « Club : » stays on the first title."""
     words = [title.split() for title in titles]
     shared = list(takewhile(lambda column: len(set(column)) == 1, zip(*(title[:-1] for title in words), strict=False)))
-    prefix, rests = " ".join(column[0] for column in shared), [" ".join(title[len(shared) :]) for title in words]
+    prefix = " ".join(column[0] for column in shared)
+    rests = [" ".join(title[len(shared) :]) for title in words]
     if len(titles) > 1 and prefix.endswith(":"):
         return [titles[0], *rests[1:]]
     singulars = ([word.removesuffix("s") for word in re.findall(r"\w+", normalize(text))] for text in (prefix, kind))
@@ -140,7 +142,8 @@ def list_actions(context: ReportContext, span: AccountingPeriod) -> str:
 
 def list_commissions(context: ReportContext, span: AccountingPeriod) -> str:
     """List the commissions, clubs and committees that had members or met, with the people who lead them."""
-    session, meeting_days = context.session, _load_meeting_days(context.session, span)
+    session = context.session
+    meeting_days = _load_meeting_days(context.session, span)
     held_ids = {event.id for event in load_held_events(session, span, context.now)}
     organised = session.execute(select(Event.id, Event.body_id).where(Event.body_id.is_not(None)))
     event_counts = Counter(body_id for event_id, body_id in organised if event_id in held_ids)
@@ -149,7 +152,9 @@ def list_commissions(context: ReportContext, span: AccountingPeriod) -> str:
         if body.kind not in JOINABLE_KINDS:
             continue
         seats = load_mandates_in_office(session, body.id, span.last_on)
-        members, meetings, events = len(seats), len(meeting_days.get(body.id, ())), event_counts[body.id]
+        members = len(seats)
+        meetings = len(meeting_days.get(body.id, ()))
+        events = event_counts[body.id]
         counts = (
             ngettext("{count} group member", "{count} group members", members) if members else "",
             ngettext("{count} meeting", "{count} meetings", meetings) if meetings else "",
@@ -167,7 +172,8 @@ def list_commissions(context: ReportContext, span: AccountingPeriod) -> str:
 
 def list_governing_bodies(context: ReportContext, span: AccountingPeriod) -> str:
     """List the officers and board members of the period's last day, then the dates of the meetings held."""
-    session, meeting_days = context.session, _load_meeting_days(context.session, span)
+    session = context.session
+    meeting_days = _load_meeting_days(context.session, span)
     bodies = load_committee_rows(session, span.last_on)
     seats = [
         seat
@@ -272,10 +278,12 @@ def load_chapters(
     A draft leaves out the chapters of features that are switched off. A version frozen before reports had chapters has
     only its figures.
     """
-    records, all_sources = {row.key: row for row in load_chapter_records(session, version)}, list_chapter_sources()
+    records = {row.key: row for row in load_chapter_records(session, version)}
+    all_sources = list_chapter_sources()
 
     def build_row(key: str, default_title: str, listing: str) -> ReportChapterRow:
-        source, record = all_sources.get(key), records.get(key)
+        source = all_sources.get(key)
+        record = records.get(key)
         row = ReportChapterRow(key=key, default_title=default_title, listing=listing, card=source and source.card)
         if record is None:
             return row
@@ -291,7 +299,8 @@ def load_chapters(
             for key, record in records.items()
             if record.frozen_listing is not None
         ) or (build_row(FIGURES_CHAPTER, _(ReportCard.HEAD.label), ""),)
-    context, rows = ReportContext(session, now), []
+    context = ReportContext(session, now)
+    rows = []
     sources = list_chapter_sources(context.features)
     for key in dict.fromkeys((*records, *sources)):
         if is_own_chapter(key):

@@ -95,7 +95,8 @@ def compute_report(
     A frozen ``version`` supplies the dates; a draft supplies its typed sentences.
     """
     if version is not None and version.first_on and version.last_on:
-        span, compared_year = AccountingPeriod(version.first_on, version.last_on), version.compared_year
+        span = AccountingPeriod(version.first_on, version.last_on)
+        compared_year = version.compared_year
     else:
         span = load_elapsed_span(session, year, to_association_date(session, now))
     compared_year = year - 1 if compared_year is None else compared_year
@@ -217,7 +218,8 @@ def find_meeting_report_year(session: Session, meeting: Meeting, item: MeetingAg
     query = select(MeetingAgendaItem).where(
         MeetingAgendaItem.meeting_id == meeting.id, MeetingAgendaItem.subject == AgendaSubject.ACTIVITY
     )
-    items, began_on = [item] if item else session.scalars(query).all(), load_year_span(session, ended).first_on
+    items = [item] if item else session.scalars(query).all()
+    began_on = load_year_span(session, ended).first_on
     if named_years := [year for agenda_item in items if (year := parse_report_year(agenda_item.title, began_on))]:
         return max(named_years)
     joined = find_attached_version(session, meeting)
@@ -258,7 +260,8 @@ def find_next_report_assembly(session: Session, today: date) -> ReportAssembly |
 def load_report_assembly(session: Session, meeting: Meeting) -> ReportAssembly:
     """Return the year that a meeting reports on and whether that report is attached."""
     year = find_meeting_report_year(session, meeting)
-    version, document = find_attached_version(session, meeting, year), find_report_document(session, meeting.id)
+    version = find_attached_version(session, meeting, year)
+    document = find_report_document(session, meeting.id)
     attached = document.file_name if document is not None and document.digest else ""
     is_generated = version is not None and is_version_file(document, version)
     return ReportAssembly(

@@ -29,7 +29,9 @@ from secretariat.features.reports.rules import FigureSourceLine, SourceLineKind
 
 T = TypeVar("T")
 K = TypeVar("K")
-OUTSIDE, UNKNOWN, GUESTS = "outside", "unknown", "guests"
+OUTSIDE = "outside"
+UNKNOWN = "unknown"
+GUESTS = "guests"
 
 
 class CountedFigure(NamedTuple):
@@ -77,7 +79,9 @@ class ReportContext:
     """Cache the data shared by all periods of one report."""
 
     def __init__(self, session: Session, now: datetime, *, counts_managers: bool = False) -> None:
-        self.session, self.now, self.counts_managers = session, now, counts_managers
+        self.session = session
+        self.now = now
+        self.counts_managers = counts_managers
         self.territory: Sequence[str] = load_association(session).departements
         self.features = load_enabled_features(session)
         self.member_kind = load_member_kind(session)

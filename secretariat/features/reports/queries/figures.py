@@ -166,7 +166,8 @@ def count_members_by_year(context: ReportContext, span: AccountingPeriod) -> Ite
 
 
 def _count_movements(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
-    first, last = context.members_on(span.day_before), context.members(span)
+    first = context.members_on(span.day_before)
+    last = context.members(span)
     joined, left = (
         sorted(
             (

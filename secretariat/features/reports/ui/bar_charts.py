@@ -11,7 +11,10 @@ from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 from secretariat.core.i18n import _
 from secretariat.ui import badge_and_gauge_painting, theme
 
-_ROW_HEIGHT, _BAR_HEIGHT, _GAP, _EDGE = 27, 10, 8, 6
+_ROW_HEIGHT = 27
+_BAR_HEIGHT = 10
+_GAP = 8
+_EDGE = 6
 _PLACEHOLDER_ROWS = 5
 _SEGMENT_COLORS = ("warn_fill", "neutral_fill", "info_fill", "accent")
 _LEFT = int(Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft)
@@ -55,7 +58,8 @@ class FigureBarChart(QWidget):
     def set_lines(self, title: str, lines: tuple[FigureChartRow, ...]) -> None:
         """Replace the lines, keeping the cursor on the same figure."""
         key = self.lines[self.current_index].key if self.lines else ""
-        self._title, self.lines = title, lines
+        self._title = title
+        self.lines = lines
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self._set_current(next((index for index, line in enumerate(lines) if line.key == key), 0))
         self.updateGeometry()
@@ -82,7 +86,8 @@ class FigureBarChart(QWidget):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint the figures with their highlights, or placeholder bars when there are none."""
-        look, painter = theme.current(), QPainter(self)
+        look = theme.current()
+        painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         for index in range(0 if self.lines else _PLACEHOLDER_ROWS):
             painter.fillRect(
@@ -90,7 +95,8 @@ class FigureBarChart(QWidget):
                 look.color("sunken"),
             )
         for index, line in enumerate(self.lines):
-            is_chosen, has_focus = line.key == self._chosen, self.hasFocus() and index == self.current_index
+            is_chosen = line.key == self._chosen
+            has_focus = self.hasFocus() and index == self.current_index
             painter.setPen(QPen(look.color("focus"), 2) if has_focus else Qt.PenStyle.NoPen)
             is_lit = is_chosen or index == self._hovered
             painter.setBrush(look.color("selected" if is_chosen else "hover") if is_lit else Qt.BrushStyle.NoBrush)
@@ -137,10 +143,8 @@ class FigureBarChart(QWidget):
                 QRectF(left, middle - _BAR_HEIGHT / 2, max(2.0, line.value * scale), _BAR_HEIGHT), 3, 3
             )
         if line.before:
-            mark_x, background = (
-                round(left + line.before * scale),
-                "selected" if line.key == self._chosen else "surface",
-            )
+            mark_x = round(left + line.before * scale)
+            background = "selected" if line.key == self._chosen else "surface"
             painter.fillRect(
                 QRectF(mark_x - 3, middle - _BAR_HEIGHT / 2 - 1, 6, _BAR_HEIGHT + 2), look.color(background)
             )
@@ -153,7 +157,8 @@ class FigureBarChart(QWidget):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Move between figures with the arrows, Home and End; open one with Enter or Space."""
-        key, last = Qt.Key(event.key()), len(self.lines) - 1
+        key = Qt.Key(event.key())
+        last = len(self.lines) - 1
         targets = {
             **dict.fromkeys((Qt.Key.Key_Up, Qt.Key.Key_Left), max(0, self.current_index - 1)),
             **dict.fromkeys((Qt.Key.Key_Down, Qt.Key.Key_Right), min(last, self.current_index + 1)),
@@ -224,7 +229,8 @@ class StackedFigureBar(FigureBarChart):
 
     def get_line_rect(self, index: int) -> QRectF:
         """Return the rectangle of a figure's legend item."""
-        height, widths = theme.current().px(_ROW_HEIGHT), self._measure_legend_items()
+        height = theme.current().px(_ROW_HEIGHT)
+        widths = self._measure_legend_items()
         if self._is_wrapped():
             return QRectF(index % 2 * self.width() / 2, 24 + index // 2 * height, widths[index], height)
         return QRectF(sum(widths[:index]), 24, widths[index], height)
@@ -276,7 +282,9 @@ class YearsLegend(QWidget):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint a sample bar for the reported year and a mark for the compared year."""
-        look, painter, (this, other) = theme.current(), QPainter(self), self._years
+        look = theme.current()
+        painter = QPainter(self)
+        this, other = self._years
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         painter.setPen(Qt.PenStyle.NoPen)
         painter.setBrush(look.color("accent"))

@@ -49,8 +49,10 @@ class ReportPhotoLine(QWidget):
 
     def __init__(self, context: UiContext, photo: ReportPhotoRow, *, is_editable: bool) -> None:
         super().__init__()
-        self._context, self._photo = context, photo
-        pixmap, thumbnail = QPixmap(), QLabel()
+        self._context = context
+        self._photo = photo
+        pixmap = QPixmap()
+        thumbnail = QLabel()
         pixmap.loadFromData(photo.content)
         thumbnail.setPixmap(
             pixmap.scaled(_THUMBNAIL, Qt.AspectRatioMode.KeepAspectRatio, Qt.TransformationMode.SmoothTransformation)
@@ -94,13 +96,17 @@ class ReportChapterEditor(QWidget):
 
     def __init__(self, context: UiContext) -> None:
         super().__init__()
-        self._context, self._live = context, LiveQuery(self, context)
+        self._context = context
+        self._live = LiveQuery(self, context)
         self._chapters: tuple[ReportChapterRow, ...] = ()
-        self._key, self._wanted_key = PRESIDENT_CHAPTER, ""  # the second is selected as soon as it is listed
+        # the second is selected as soon as it is listed
+        self._key = PRESIDENT_CHAPTER
+        self._wanted_key = ""
         self._shown: tuple[str, str, str] | None = None  # draft name, title and text held by the fields
         self._submitted: dict[str, tuple[str, str]] = {}  # title and text being saved, by draft name
         self._conflicts: set[str] = set()
-        self._shown_listing, self._is_filling = "", False
+        self._shown_listing = ""
+        self._is_filling = False
         self._timer = QTimer(self, singleShot=True, interval=_AUTOSAVE_DELAY_MS)
         self._timer.timeout.connect(self._save_drafts)
         self.photo_lines: dict[int, ReportPhotoLine] = {}
@@ -167,11 +173,13 @@ class ReportChapterEditor(QWidget):
     def _show(self, report: AnnualReport, chapters: tuple[ReportChapterRow, ...]) -> None:
         if self._report is not None and self._report.year != report.year:
             self.save_pending()
-        self._report, self._chapters = report, chapters
+        self._report = report
+        self._chapters = chapters
         keys = [chapter.key for chapter in chapters]
         is_new = self._wanted_key in keys
         if is_new:
-            self._key, self._wanted_key = self._wanted_key, ""
+            self._key = self._wanted_key
+            self._wanted_key = ""
         elif self._key not in keys:
             self._key = keys[0]
         self._is_filling = True
@@ -206,7 +214,9 @@ class ReportChapterEditor(QWidget):
 
     def _show_chapter(self) -> None:
         assert self._report is not None
-        chapter, name, is_draft = self._get_chapter(), self._get_draft_name(self._key), self._report.frozen_on is None
+        chapter = self._get_chapter()
+        name = self._get_draft_name(self._key)
+        is_draft = self._report.frozen_on is None
         draft = self._context.drafts.get(name) if is_draft else None
         title, text = (str(draft["title"]), str(draft["text"])) if draft else (chapter.title, chapter.text)
         if self._shown != (name, title, text):  # refilling would move the cursor
@@ -259,8 +269,11 @@ class ReportChapterEditor(QWidget):
     def _on_edited(self) -> None:
         if self._report is None or self._report.frozen_on is not None:
             return
-        chapter, name, title = self._get_chapter(), self._get_draft_name(self._key), collapse_spaces(self.title.text())
-        title, text = "" if title == chapter.default_title else title, self.text.markdown()
+        chapter = self._get_chapter()
+        name = self._get_draft_name(self._key)
+        title = collapse_spaces(self.title.text())
+        title = "" if title == chapter.default_title else title
+        text = self.text.markdown()
         if self._shown != (name, title, text):
             self._shown = (name, title, text)
             draft = self._context.drafts.get(name) or {"over_title": chapter.title, "over_text": chapter.text}
@@ -282,7 +295,8 @@ class ReportChapterEditor(QWidget):
             name = self._get_draft_name(chapter.key)
             if (draft := self._context.drafts.get(name)) is None or name in self._conflicts:
                 continue
-            title, text = str(draft["title"]), str(draft["text"])
+            title = str(draft["title"])
+            text = str(draft["text"])
             if self._submitted.get(name) != (title, text):
                 over = self._submitted.get(name, (str(draft["over_title"]), str(draft["over_text"])))
                 self._submit(
@@ -290,7 +304,8 @@ class ReportChapterEditor(QWidget):
                 )
 
     def _submit(self, name: str, command: SaveReportChapter) -> None:
-        service, typed = self._context.opened.reports, (command.title, command.text)
+        service = self._context.opened.reports
+        typed = (command.title, command.text)
         self._submitted[name] = typed
         job = act(
             self._context,
@@ -322,7 +337,9 @@ class ReportChapterEditor(QWidget):
         self._context.notify(str(error), kind="refused")
 
     def _end_conflict(self, *, keeps_mine: bool) -> None:
-        chapter, name, drafts = self._get_chapter(), self._get_draft_name(self._key), self._context.drafts
+        chapter = self._get_chapter()
+        name = self._get_draft_name(self._key)
+        drafts = self._context.drafts
         self._conflicts.discard(name)
         if keeps_mine and (draft := drafts.get(name)) is not None:
             drafts.save(name, draft | {"over_title": chapter.title, "over_text": chapter.text})

@@ -41,7 +41,8 @@ from secretariat.ui.widgets.table_view import RowTableView
 
 CHANGED = "changed"
 """Key of the list of figures that changed since the report was frozen."""
-_WIDTH, _CELL_PADDING = 364, 24
+_WIDTH = 364
+_CELL_PADDING = 24
 _LINK_TARGETS: dict[str, tuple[str, Callable[[int], Route]]] = {
     SourceLineKind.MEMBER: (N_("Open the record"), MemberRoute),
     SourceLineKind.EVENT: (N_("See in Events"), EventRoute),
@@ -130,8 +131,11 @@ class DrillDownPanel(Panel):
         self._tables: dict[_ColumnLayout, RowTableView] = {}
         self.table: RowTableView | None = None
         self.setFixedWidth(_WIDTH)
-        self._overline, self.title, self.subtitle = label("", "small"), ElidedLabel("", "title"), label("", wrap=True)
-        self.definition, self.today = label("", "small", wrap=True), label("", "medium", tone="warn", wrap=True)
+        self._overline = label("", "small")
+        self.title = ElidedLabel("", "title")
+        self.subtitle = label("", wrap=True)
+        self.definition = label("", "small", wrap=True)
+        self.today = label("", "medium", tone="warn", wrap=True)
         close = icon_button("x", _("Close the panel"), on=self.closed.emit, key="Esc")
         self._stack = QStackedWidget()
         self.empty = EmptyState("list", "", has_help=False)
@@ -171,8 +175,10 @@ class DrillDownPanel(Panel):
         return figure is not None
 
     def _show_figure(self, detail: ReportDetail, figure: IndicatorFigure, today: IndicatorFigure) -> None:
-        report, unit = detail.report, figure.indicator.line_unit
-        value, lines = reports_text.format_figure_value(report, figure), detail.lines.get(figure.key, ())
+        report = detail.report
+        unit = figure.indicator.line_unit
+        value = reports_text.format_figure_value(report, figure)
+        lines = detail.lines.get(figure.key, ())
         about = (
             figure.name,
             reports_text.format_figure_basis(report, figure),
@@ -202,7 +208,8 @@ class DrillDownPanel(Panel):
         )
 
     def _show_all(self, report: AnnualReport, card: ReportCard) -> None:
-        figures, title = report.get_card_figures(card), reports_text.format_card_title(report, card)
+        figures = report.get_card_figures(card)
+        title = reports_text.format_card_title(report, card)
         definition = reports_text.format_figure_definition(report, figures[0])
         self._set_header(_("Full list"), title, "", definition)
         is_compared = any(item.before is not None for item in figures)
@@ -222,7 +229,8 @@ class DrillDownPanel(Panel):
         self._show_rows(shape, f"{title} {report.label}", rows)
 
     def _show_changed(self, detail: ReportDetail) -> None:
-        report, rows = detail.report, []
+        report = detail.report
+        rows = []
         frozen, current = ({entry.key: entry for entry in source.figures} for source in (report, detail.today))
         for key in detail.changed:
             figure = frozen.get(key) or current[key]

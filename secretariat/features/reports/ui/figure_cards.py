@@ -105,9 +105,13 @@ class ReportSentenceBox(QWidget):
 
     def __init__(self, context: UiContext, card: ReportCard) -> None:
         super().__init__()
-        self._context, self._card = context, card
+        self._context = context
+        self._card = card
         self._year_label = ""
-        self._year, self._sentence, self.is_open, self.is_frozen = 0, CardSentence(""), False, False
+        self._year = 0
+        self._sentence = CardSentence("")
+        self.is_open = False
+        self.is_frozen = False
         self._base_text = self._last_seen_text = ""  # stored text when editing began, and as of the last conflict
         self.text_label = label("", wrap=True)
         self.text_label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
@@ -143,7 +147,8 @@ class ReportSentenceBox(QWidget):
         if self.is_open and (report.year != self._year or report.frozen_on is not None):
             self._close()
         self._year_label = report.label
-        self._year, self.is_frozen = report.year, report.frozen_on is not None
+        self._year = report.year
+        self.is_frozen = report.frozen_on is not None
         self._sentence = report.sentences.get(self._card, CardSentence(""))
         self.text_label.setText(self._sentence.text or ("" if self.is_frozen else _("No comment.")))
         set_prop(self.text_label, role="" if self._sentence.text else "faint")
@@ -175,7 +180,8 @@ class ReportSentenceBox(QWidget):
 
     def save(self) -> None:
         """Save the typed sentence, or just close the editor if it is unchanged."""
-        field, service = self.field, self._context.opened.reports
+        field = self.field
+        service = self._context.opened.reports
         if collapse_spaces(field.text.toPlainText()) == self._sentence.text:
             self._discard_and_close()
             return
@@ -204,10 +210,8 @@ class ReportSentenceBox(QWidget):
     def _on_save_failed(self, error: UserError) -> None:
         message = str(error)
         if isinstance(error, StaleRecordError) and "text" in error.values:
-            self._last_seen_text, message = (
-                str(error.values["text"]),
-                _("{told}. Save again to replace it.", told=message),
-            )
+            self._last_seen_text = str(error.values["text"])
+            message = _("{told}. Save again to replace it.", told=message)
         self.field.show_error(message)
 
     def _on_saved(self, name: str, command: SaveReportSentence) -> None:
@@ -219,7 +223,8 @@ class ReportSentenceBox(QWidget):
 
     @needs(Permission.COMMON)
     def _restore_proposal(self) -> None:
-        service, year = self._context.opened.reports, self._year
+        service = self._context.opened.reports
+        year = self._year
         if self._sentence.is_typed:
             act(self._context, lambda _progress: service.reset_sentence(year, self._card), owner=self)
         self._discard_and_close()
@@ -251,7 +256,8 @@ class ReportSentenceBox(QWidget):
         self._close()
 
     def _close(self) -> None:
-        focus, self.is_open = QApplication.focusWidget(), False
+        focus = QApplication.focusWidget()
+        self.is_open = False
         self.text_label.show()
         self.pencil.setVisible(not self.is_frozen)
         if focus is not None and self.field.isAncestorOf(focus):
@@ -293,7 +299,8 @@ class FigureTile(QPushButton):
         self.setCheckable(True)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.title = ElidedLabel(_(get_indicator(key).label), "small")
-        self.figure, self.before = ElidedLabel("…", "fig"), ElidedLabel("", "small")
+        self.figure = ElidedLabel("…", "fig")
+        self.before = ElidedLabel("", "small")
         self.setAccessibleName(self.title.whole_text())
         self.setLayout(column(self.title, self.figure, self.before, spacing=1, margins=(12, 10, 4, 10)))
         for child in (self.title, self.figure, self.before):
@@ -335,7 +342,8 @@ class ReportFigureCard(Panel):
     def __init__(self, context: UiContext, card: ReportCard, parent: QWidget) -> None:
         super().__init__("card", margins=(10, 10, 10, 8), spacing=4, parent=parent)
         self.card = card
-        self.title, self.hint = ElidedLabel(_(card.label), "sub"), label("", "small")
+        self.title = ElidedLabel(_(card.label), "sub")
+        self.hint = label("", "small")
         self.title.setMinimumHeight(26)
         self.legend = YearsLegend()
         icon = "mail" if card is ReportCard.COMERS else ""
@@ -356,8 +364,10 @@ class ReportFigureCard(Panel):
 
     def show_figures(self, detail: ReportDetail) -> None:
         """Fill the card's title, chart, link, legend and commentary from the report."""
-        report, card = detail.report, self.card
-        figures, max_lines = report.get_card_figures(card), _MAX_LINES.get(card, _DEFAULT_MAX_LINES)
+        report = detail.report
+        card = self.card
+        figures = report.get_card_figures(card)
+        max_lines = _MAX_LINES.get(card, _DEFAULT_MAX_LINES)
         chart_lines = tuple(
             map(
                 partial(_build_chart_line, report),
@@ -414,7 +424,8 @@ class ReportCardGrid(QWidget):
         }
         self._tile_keys: Collection[str] = list_indicators(context.features, context.member_kind).keys()
         self._initial_cards = _INITIAL_CARDS if context.member_kind.has_organisations else (ReportCard.KINDS,)
-        self._top, self._grid = QGridLayout(), QGridLayout()
+        self._top = QGridLayout()
+        self._grid = QGridLayout()
         self.setLayout(column(self._top, self._grid, None, spacing=12, margins=(24, 16, 16, 16)))
         for grid in (self._top, self._grid):
             set_layout_spacing(grid, spacing=12)
@@ -444,7 +455,8 @@ class ReportCardGrid(QWidget):
 
     def show_detail(self, detail: ReportDetail) -> None:
         """Display a report, hiding the cards that have no figures."""
-        self._detail, report = detail, detail.report
+        self._detail = detail
+        report = detail.report
         self._tile_keys = detail.counted_keys | {figure.key for figure in report.figures}
         for key, tile in self.tiles.items():
             if figure := report.get(key):

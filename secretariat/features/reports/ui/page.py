@@ -49,12 +49,14 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.page_header import PageHeader
 
-TEXT_VIEW, FIGURES_VIEW = "text", "figures"
+TEXT_VIEW = "text"
+FIGURES_VIEW = "figures"
 
 
 def find_assembly_to_attach(detail: ReportDetail) -> ReportAssembly | None:
     """Return the assembly that the displayed version can still be attached to, or None."""
-    report, assembly = detail.report, detail.assembly
+    report = detail.report
+    assembly = detail.assembly
     if assembly is None or not detail.is_latest or report.approved_on is not None:
         return None
     return None if assembly.is_joined and report.meeting_id == assembly.id else assembly
@@ -94,7 +96,8 @@ class ReportHeader(PageHeader):
 
     def show_detail(self, detail: ReportDetail) -> None:
         """Update the title, status, comparison years and buttons for the report."""
-        report, assembly = detail.report, find_assembly_to_attach(detail)
+        report = detail.report
+        assembly = find_assembly_to_attach(detail)
         title = _("Activity report {year}", year=report.label)
         self.title.setText(f"{title} · v{report.number}" if len(detail.versions) > 1 else title)
         self.pill.set_state(*_get_status_pill(report))
@@ -148,10 +151,12 @@ class ReportPage(Page):
         self.head: ReportHeader = ReportHeader(lambda: self._open_menu(self.head.export_button, self.build_export_menu))
         head = self.head
         self.cards = ReportCardGrid(context)
-        self._scroller, self._edge = ScrollColumn(self.cards), divider_line(vertical=True)
+        self._scroller = ScrollColumn(self.cards)
+        self._edge = divider_line(vertical=True)
         self._scroller.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self._body = row((self._scroller, 1), self._edge, spacing=0)
-        self._figures, self.editor = wrap_layout(self._body), ReportChapterEditor(context)
+        self._figures = wrap_layout(self._body)
+        self.editor = ReportChapterEditor(context)
         self.setLayout(column(head, head.view_bar, (self.editor, 1), (self._figures, 1), spacing=0))
         self._figures.hide()
         self._edge.hide()
@@ -292,7 +297,8 @@ class ReportPage(Page):
             self.cards.set_chosen("")
 
     def _set_key(self, key: str) -> None:
-        is_toggled, self.key = bool(key) != bool(self.key), key
+        is_toggled = bool(key) != bool(self.key)
+        self.key = key
         self.panel.setVisible(bool(key))
         self._edge.setVisible(bool(key))
         if is_toggled:  # the cards are rearranged in a narrow window
@@ -313,7 +319,8 @@ class ReportPage(Page):
 
     def build_years_menu(self, detail: ReportDetail) -> QMenu:
         """Build the menu of report years and of this year's versions."""
-        menu, report = PlainMenu(self), detail.report
+        menu = PlainMenu(self)
+        report = detail.report
         for year, name in detail.years:
             _add_checkable_action(menu, name, year == report.year, partial(self.show_year, year))
         menu.addSeparator()
@@ -336,8 +343,11 @@ class ReportPage(Page):
 
     def build_more_menu(self, detail: ReportDetail) -> QMenu:
         """Build the menu of report options, freezing and new versions."""
-        menu, report, service = PlainMenu(self), detail.report, self.context.opened.reports
-        year, is_draft = report.year, report.frozen_on is None
+        menu = PlainMenu(self)
+        report = detail.report
+        service = self.context.opened.reports
+        year = report.year
+        is_draft = report.frozen_on is None
         options = (
             ("names_firms", _("Name the most active companies in the PDF")),
             ("counts_managers", _("Count one job for a member without employees")),
@@ -397,7 +407,8 @@ class ReportPage(Page):
         """Freeze the report and add its PDF to the documents of the general assembly."""
         if self.detail is None or (assembly := find_assembly_to_attach(self.detail)) is None:
             return
-        report, context = self.detail.report, self.context
+        report = self.detail.report
+        context = self.context
         if assembly.other_file and not context.ask(
             self,
             _("Replace “{name}”?", name=assembly.other_file),
@@ -414,7 +425,8 @@ class ReportPage(Page):
         """Pass a reloaded report to ``call``, so that it includes what was just typed."""
         if self.detail is not None:
             self.editor.save_pending()
-            report, service = self.detail.report, self.context.opened.reports
+            report = self.detail.report
+            service = self.context.opened.reports
             read = partial(service.report, report.year, compared_year=report.compared_year, number=report.number)
             act(self.context, lambda _progress: read(), on_done=call, owner=self)
 
@@ -447,7 +459,8 @@ class ReportPage(Page):
         """Ask for a file, then export one worksheet per card and one with all participations."""
         if self.detail is None:
             return
-        context, name = self.context, reports_text.format_report_file_name(self.detail.report, ".xlsx")
+        context = self.context
+        name = reports_text.format_report_file_name(self.detail.report, ".xlsx")
         target = context.ask_save(self, _("Save as"), name, [(_("Excel workbook"), "*.xlsx")])
 
         def write(report: AnnualReport, file: Path, progress: Progress) -> None:

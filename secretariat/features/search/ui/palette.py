@@ -64,7 +64,11 @@ class PaletteKeyHints(QWidget):
                 widget.setVisible(name in names)
 
 
-_MAX_WIDTH, _MIN_HEIGHT, _MAX_HEIGHT, _TOP, _EDGE = 1_040, 320, 660, 36, 24
+_MAX_WIDTH = 1_040
+_MIN_HEIGHT = 320
+_MAX_HEIGHT = 660
+_TOP = 36
+_EDGE = 24
 _NARROW = 1_100
 _QUERY_LIFETIME_MS = 60_000
 _PREVIEW_DELAY_MS = 90  # the preview waits for a pause in typing
@@ -84,7 +88,8 @@ class SearchPalette(QWidget):
         self.hide()
         self._context = context
         self._previous_focus: QWidget | None = None
-        self._results, self._displayed_counts = PaletteResults(PaletteResultsLayout(())), dict[SearchGroup, int]()
+        self._results = PaletteResults(PaletteResultsLayout(()))
+        self._displayed_counts = dict[SearchGroup, int]()
         self._group: SearchGroup | None = None  # the active filter
         self._is_user_selection = self._is_preview_only = False
         self._pending_action: Callable[[], object] | None = None  # for a key pressed before any result arrived
@@ -116,11 +121,9 @@ class SearchPalette(QWidget):
         )
         self.message.setWordWrap(True)
         self.message.hide()
-        self.results_view, self.preview, self.keys = (
-            PaletteResultsView(context.today),
-            SearchPreviewPanel(context),
-            PaletteKeyHints(),
-        )
+        self.results_view = PaletteResultsView(context.today)
+        self.preview = SearchPreviewPanel(context)
+        self.keys = PaletteKeyHints()
         self._list = wrap_layout(column(self.message, (self.results_view, 1), spacing=0))
         self._separator = divider_line(vertical=True)
         field_frame = Panel("asking", margins=(7, 0))
@@ -179,11 +182,13 @@ class SearchPalette(QWidget):
         """Hide the palette and restore the previous focus."""
         if self.isHidden():
             return
-        self._pending_action, self._announced = None, ()
+        self._pending_action = None
+        self._announced = ()
         self.hide()
         self._preview_timer.stop()
         self._clear_timer.start()
-        before, self._previous_focus = self._previous_focus, None
+        before = self._previous_focus
+        self._previous_focus = None
         if before is not None and isValid(before) and before.isVisible() and before is not self._host.field:
             before.setFocus()
         else:
@@ -220,12 +225,14 @@ class SearchPalette(QWidget):
         if self._pending_action is not None and (
             self.results_view.current is not None or not self.controller.is_indexing
         ):
-            action, self._pending_action = self._pending_action, None
+            action = self._pending_action
+            self._pending_action = None
             if not self._results.message:  # do not act on a correction that the user has not seen
                 action()
 
     def _show_results(self, selected: PaletteItem | None) -> None:
-        old_message, old_height = self._results.message, self.results_view.content_height
+        old_message = self._results.message
+        old_height = self.results_view.content_height
         results = self._results = self.controller.build_results(self.field.text(), self._group)
         if self._group is not None and self._group not in results.counts:
             self._show_all()
@@ -266,9 +273,11 @@ class SearchPalette(QWidget):
     def _update_preview(self) -> None:
         """Update the preview and the key hints for the selected row."""
         self._preview_timer.stop()
-        hit, is_narrow = self.results_view.current, self.width() < _NARROW
+        hit = self.results_view.current
+        is_narrow = self.width() < _NARROW
         self.preview.show_hit(hit)
-        is_person, is_result = hit is not None and hit.member is not None, hit is not None and hit.result is not None
+        is_person = hit is not None and hit.member is not None
+        is_result = hit is not None and hit.result is not None
         keys = {
             "choose": bool(self.results_view.hits),
             "back": self._is_preview_only,
@@ -301,7 +310,8 @@ class SearchPalette(QWidget):
             self._update_preview()
 
     def _update_layout(self) -> None:
-        look, is_narrow = theme.current(), self.width() < _NARROW
+        look = theme.current()
+        is_narrow = self.width() < _NARROW
         is_preview_only = is_narrow and self._is_preview_only
         has_panel = is_preview_only or not (is_narrow or self._results.has_no_match)
         width = min(look.px(_MAX_WIDTH), self.width() - 2 * _EDGE)
@@ -402,7 +412,8 @@ class SearchPalette(QWidget):
         self.field.installEventFilter(self)
 
     def _handle_key(self, event: QKeyEvent) -> bool:
-        key, field = Qt.Key(event.key()), self.field
+        key = Qt.Key(event.key())
+        field = self.field
         has_control = bool(event.modifiers() & Qt.KeyboardModifier.ControlModifier)
         if key in _STEPS:
             field.deselect()

@@ -32,9 +32,14 @@ _MIN_KEYWORD_PREFIX = 3  # letters needed to match a word outside the title
 _NO_PREFIX = 99
 _FREQUENT_COUNT = 5
 # What a word is worth by its place in an action, then by how it matches.
-_IN_TITLE, _IN_KEYWORDS, _IN_ABOUT = 1.0, 0.85, 0.45
-_INFLECTED, _BEGUN, _SYNONYM = 0.95, 0.9, 0.8
-_VAGUE_WEIGHT, _TITLE_BONUS = 0.6, 0.25
+_IN_TITLE = 1.0
+_IN_KEYWORDS = 0.85
+_IN_ABOUT = 0.45
+_INFLECTED = 0.95
+_BEGUN = 0.9
+_SYNONYM = 0.8
+_VAGUE_WEIGHT = 0.6
+_TITLE_BONUS = 0.25
 _CHANGE_SHARE = 0.85  # for an action that changes something, when the user only asks
 _PARTIAL_SHARE = 0.65  # of the best score, for an action that lacks a word
 
@@ -84,7 +89,8 @@ class PaletteActionIndex(tuple[PaletteAction, ...]):
         """Return {word: {position of an action: what the word is worth there}}."""
         shares: dict[str, dict[int, float]] = {}
         for position, (action, title) in enumerate(zip(self, self.title_words, strict=True)):
-            about, keywords = _find_words(action.about), _find_words(action.keywords)
+            about = _find_words(action.about)
+            keywords = _find_words(action.keywords)
             for words, share in ((about, _IN_ABOUT), (keywords, _IN_KEYWORDS), (title, _IN_TITLE)):
                 for word in words:
                     shares.setdefault(word, {})[position] = share
@@ -238,7 +244,8 @@ def match_palette_actions(actions: PaletteActionIndex, query: SearchQuery) -> li
         # The last word may be unfinished; another one is a prefix only as an abbreviation.
         is_known = not actions.words.isdisjoint(term.words[-1].forms)
         min_prefix = 1 if term.words[-1] == query.typed[-1] else _NO_PREFIX if is_known else _MIN_KEYWORD_PREFIX
-        literal, near = actions.find_shares(term.words, min_prefix), _find_synonym_shares(actions, term)
+        literal = actions.find_shares(term.words, min_prefix)
+        near = _find_synonym_shares(actions, term)
         shares = {
             position: max(literal.get(position, 0), _SYNONYM * near.get(position, 0)) for position in literal | near
         }
@@ -253,7 +260,8 @@ def match_palette_actions(actions: PaletteActionIndex, query: SearchQuery) -> li
     relevant = {position for position in relevant if phrases <= qualities[position].keys()}
     forms = query.highlight_terms[0].union(*(word.forms for word in query.typed))
     for position in relevant:
-        action, title = actions[position], actions.title_words[position]
+        action = actions[position]
+        title = actions.title_words[position]
         if query.typed[1:] and title:
             # « combien d’adhérents » is answered by « Adhérents » before « Nouvel adhérent »
             scores[position] += 0 if action.instructions else _TITLE_BONUS * len(title & forms) / len(title)

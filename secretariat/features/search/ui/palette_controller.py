@@ -66,7 +66,9 @@ class PaletteController(QObject):
 
     def __init__(self, context: UiContext, palette: QWidget, menus: Callable[[], list[MenuCommand]]) -> None:
         super().__init__(palette)
-        self._context, self._palette, self._menus = context, palette, menus
+        self._context = context
+        self._palette = palette
+        self._menus = menus
         self._search = context.opened.search
         self._search.drop_outdated_index(context.features)
         self._dynamic = DynamicPaletteActions()
@@ -134,7 +136,8 @@ class PaletteController(QObject):
 
     def _search_records_and_actions(self, text: str, group: SearchGroup | None) -> PaletteResults:
         results = self._search.search_index(text, is_forgiving=not self.is_indexing, other_words=self._actions.words)
-        query, sections = results.query, {section.group: section for section in results.sections}
+        query = results.query
+        sections = {section.group: section for section in results.sections}
         matches = match_palette_actions(self._actions, query)
         if matches and count_precise_terms(matches[0].terms) < count_precise_terms(query.terms):
             first = results.sections[0] if results.sections else None
@@ -175,7 +178,8 @@ class PaletteController(QObject):
 
     def _build_fallback_sections(self, query: SearchQuery, heading: str) -> list[PaletteSection]:
         """Offer to create a record from a name or a phone number, and the help for anything else."""
-        typed, actions = query.text.strip(), list[PaletteAction]()
+        typed = query.text.strip()
+        actions = list[PaletteAction]()
         if not _is_name(query):
             actions += [action for action in self._actions if action.key == "show_help"]
         if not self._context.opened.store.is_read_only:
@@ -201,10 +205,8 @@ class PaletteController(QObject):
             self._context.settings.ui[_USES_SETTING] = uses | {hit.target.key: uses.get(hit.target.key, 0) + 1}
 
     def _on_dynamic_loaded(self, dynamic: DynamicPaletteActions) -> None:
-        self._dynamic, self._actions = (
-            dynamic,
-            collect_palette_actions(self._context, self._menus(), dynamic, self._record_actions),
-        )
+        self._dynamic = dynamic
+        self._actions = collect_palette_actions(self._context, self._menus(), dynamic, self._record_actions)
         self.changed.emit()
 
     def set_current_record(self, record_menu: tuple[str, QMenu] | None) -> None:
@@ -229,7 +231,9 @@ class PaletteController(QObject):
             self.update_index()
 
     def _start_job(self) -> None:
-        search, is_stale, self._is_index_stale = self._search, self._is_index_stale, False
+        search = self._search
+        is_stale = self._is_index_stale
+        self._is_index_stale = False
 
         def work(progress: Progress) -> int:
             load_all_pages()  # so that the first key does not wait for the guide's files
@@ -242,14 +246,18 @@ class PaletteController(QObject):
         job.cancelled.connect(self._on_job_aborted)
 
     def _on_job_done(self, pending: int) -> None:
-        self._job, self._pending_documents, self.is_indexing = None, pending, self._is_index_stale
+        self._job = None
+        self._pending_documents = pending
+        self.is_indexing = self._is_index_stale
         if self._context.app is not None and (self._is_index_stale or pending):
             self._start_job()
         self.changed.emit()
 
     def _on_job_aborted(self) -> None:
         """Reset after a failure, which is already reported; the next opening of the palette retries."""
-        self._job, self._pending_documents, self.is_indexing = None, 0, False
+        self._job = None
+        self._pending_documents = 0
+        self.is_indexing = False
         self.changed.emit()
 
 

@@ -91,7 +91,8 @@ class PaletteItem:
 
     def format_side_note(self, today: date) -> str:
         """Return the text at the right of the row: kind of phone, synonym note or date."""
-        result, near = self.result, _("similar result") if self.quality is MatchQuality.NEAR else ""
+        result = self.result
+        near = _("similar result") if self.quality is MatchQuality.NEAR else ""
         if result is not None and result.group is SearchGroup.PHONES:
             return result.matched_phone[1]
         day = result.entry.day if result is not None and result.group is not SearchGroup.OCCASIONS else None
@@ -136,7 +137,8 @@ def build_palette_sections(
 
     Several words may mean an action or a record, so both readings then share the first three rows.
     """
-    query, sections = results.query, list(results.sections)
+    query = results.query
+    sections = list(results.sections)
     is_sentence = len(query.typed) > 1
     if not sections:
         return [build_action_section(query, matches, limit)] if matches else []

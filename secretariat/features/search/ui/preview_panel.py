@@ -36,7 +36,8 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 WIDTH = 376
-_MARGIN, _PADDING = 20, 16
+_MARGIN = 20
+_PADDING = 16
 _MAX_FACT_LENGTH = 80  # characters; three lines at most
 _TOP = Qt.AlignmentFlag.AlignTop
 
@@ -59,11 +60,14 @@ class SearchPreviewPanel(Panel):
         self._follow_up: SearchResult | None = None
         self._member: MemberRoute | None = None
         self._avatar = Avatar("", 48)
-        self.title, self.subtitle, self.pill = label("", "sub", wrap=True), label("", "small", wrap=True), Pill()
+        self.title = label("", "sub", wrap=True)
+        self.subtitle = label("", "small", wrap=True)
+        self.pill = Pill()
         for widget in (self.title, self.subtitle):
             widget.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
             widget.setWordWrap(True)  # set again to restore height-for-width after the size policy
-        self.phone, self.email = label(), ElidedLabel()
+        self.phone = label()
+        self.email = ElidedLabel()
         self._by_phone = wrap_layout(row(ThemedIcon("phone"), self.phone, spacing=6))
         self._by_email = wrap_layout(row(ThemedIcon("mail"), (self.email, 1), spacing=6))
         self._contact_row = wrap_layout(row(self._by_phone, (self._by_email, 100), None, spacing=16))
@@ -183,7 +187,8 @@ class SearchPreviewPanel(Panel):
             heading = ""
         self._card.setVisible(bool(sentences))
         self.text.clear()
-        cursor, block = QTextCursor(self.text.document()), QTextBlockFormat()
+        cursor = QTextCursor(self.text.document())
+        block = QTextBlockFormat()
         block.setLineHeight(130, QTextBlockFormat.LineHeightTypes.ProportionalHeight.value)
         cursor.setBlockFormat(block)
         block.setTopMargin(6)
@@ -249,7 +254,8 @@ def _build_fact_row(fact: CallerBriefingLine) -> QWidget:
 
 
 def _insert_highlighted(cursor: QTextCursor, highlighted: HighlightedText, *, is_strong: bool) -> None:
-    plain, match_format = QTextCharFormat(), QTextCharFormat()
+    plain = QTextCharFormat()
+    match_format = QTextCharFormat()
     plain.setFontWeight(QFont.Weight.DemiBold if is_strong else QFont.Weight.Normal)
     match_format.setFontWeight(QFont.Weight.DemiBold)
     match_format.setBackground(theme.current().color("warn_soft"))

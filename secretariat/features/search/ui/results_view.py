@@ -19,10 +19,16 @@ from secretariat.features.search.ui.palette_items import PaletteItem, PaletteSec
 from secretariat.ui import theme
 from secretariat.ui.icons import icon_pixmap
 
-_LINE_HEIGHT, _EDGE, _INSET, _ICON_LEFT, _TEXT_LEFT = 18, 8, 12, 20, 48
+_LINE_HEIGHT = 18
+_EDGE = 8
+_INSET = 12
+_ICON_LEFT = 20
+_TEXT_LEFT = 48
 
 
-RESULT_ROW_HEIGHT, RESULT_HEADING_HEIGHT, RESULTS_PADDING = 42, 26, 6
+RESULT_ROW_HEIGHT = 42
+RESULT_HEADING_HEIGHT = 26
+RESULTS_PADDING = 6
 _BLEED = 2  # pixels by which a glyph may overflow its box
 _CORNER = 6
 
@@ -62,7 +68,8 @@ class _ShapedLine:
         self._layout.beginLayout()
         self.shaped = self._layout.createLine()
         self._layout.endLayout()
-        self.width, self.height = ceil(self.shaped.naturalTextWidth()), round(self.shaped.height())
+        self.width = ceil(self.shaped.naturalTextWidth())
+        self.height = round(self.shaped.height())
         self.prefix_width = cache(self._measure_prefix)
 
     def _measure_prefix(self, letters: int) -> int:
@@ -101,14 +108,17 @@ def iter_highlight_items(text_item: DrawItem, spans: Iterable[tuple[int, int]]) 
 
 def compute_dirty_rect(items: Collection[DrawItem]) -> tuple[int, int, int, int]:
     """Return the (left, top, width, height) that encloses the draw items, with a margin for glyphs."""
-    left, top = min(item.left for item in items) - _BLEED, min(item.top for item in items) - _BLEED
-    right, bottom = max(item.left + item.width for item in items), max(item.top + item.height for item in items)
+    left = min(item.left for item in items) - _BLEED
+    top = min(item.top for item in items) - _BLEED
+    right = max(item.left + item.width for item in items)
+    bottom = max(item.top + item.height for item in items)
     return left, top, right + _BLEED - left, bottom + _BLEED - top
 
 
 def paint_draw_items(widget: QWidget, clip: QRect, items: Iterable[DrawItem]) -> None:
     """Paint the background and the draw items within a rectangle of an opaque widget."""
-    look, painter = theme.current(), QPainter(widget)
+    look = theme.current()
+    painter = QPainter(widget)
     x, y, clip_width, clip_height = cast(tuple[int, int, int, int], clip.getRect())
     painter.fillRect(clip, look.color("surface"))
     for layer, left, top, width, height, token, content in sorted(items, key=lambda item: item.layer):
@@ -144,11 +154,13 @@ class PaletteResultsLayout:
     """Stack result sections vertically; ``has_see_all`` adds a link to the heading of truncated groups."""
 
     def __init__(self, sections: Sequence[PaletteSection], *, has_see_all: bool = True) -> None:
-        self.sections, self.has_see_all = sections, has_see_all
+        self.sections = sections
+        self.has_see_all = has_see_all
         self.hits: list[PaletteItem] = []
         # (top, height, section for a heading or index of an item)
         self.rows: list[tuple[int, int, PaletteSection | int]] = []
-        look, top = theme.current(), RESULTS_PADDING
+        look = theme.current()
+        top = RESULTS_PADDING
         for section in sections:
             for row in (
                 *([section] if section.heading else ()),
@@ -181,7 +193,9 @@ class PaletteResultsLayout:
                     yield from self._iter_row_items(row, top, height, viewport, line_height)
 
     def _iter_heading_items(self, section: PaletteSection, top: int, height: int, width: int) -> Iterator[DrawItem]:
-        text, font, right = section.heading, ("small", 600), width - _EDGE - _INSET
+        text = section.heading
+        font = ("small", 600)
+        right = width - _EDGE - _INSET
         if section.count > len(section.hits):
             text = _(
                 "{group} · {shown} of {total}", group=text, shown=len(section.hits), total=format_number(section.count)
@@ -195,8 +209,11 @@ class PaletteResultsLayout:
     def _iter_row_items(
         self, index: int, top: int, height: int, viewport: ResultsViewport, line_height: int
     ) -> Iterator[DrawItem]:
-        width, today = viewport.width, viewport.today
-        hit, text_width, middle = self.hits[index], width - _EDGE - _INSET - _TEXT_LEFT, top + (height - 1) // 2
+        width = viewport.width
+        today = viewport.today
+        hit = self.hits[index]
+        text_width = width - _EDGE - _INSET - _TEXT_LEFT
+        middle = top + (height - 1) // 2
         if index in (viewport.selected, viewport.hovered):
             background = "selected" if index == viewport.selected else "hover"
             yield DrawItem(DrawLayer.BACKGROUND, _EDGE, top, width - 2 * _EDGE, height, background)
@@ -242,7 +259,8 @@ class PaletteResultsView(QAbstractScrollArea):
         self.opens_on_single_click = False
         self._draw_items: set[DrawItem] = set()
         self._listing = PaletteResultsLayout(())
-        self._scroll_offset, self._size = 0, (0, 0)
+        self._scroll_offset = 0
+        self._size = (0, 0)
         self._hovered_index = -1
         self.setFrameShape(QFrame.Shape.NoFrame)
         self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
@@ -273,9 +291,12 @@ class PaletteResultsView(QAbstractScrollArea):
 
         With ``keeps_position``, scroll so that it appears where the previous selection was.
         """
-        before, scrolled = self._listing, self._scroll_offset
+        before = self._listing
+        scrolled = self._scroll_offset
         above = before.get_row_top(self.current_index) - scrolled if keeps_position else 0
-        self._listing, self.current_index, self._hovered_index = listing, index, -1
+        self._listing = listing
+        self.current_index = index
+        self._hovered_index = -1
         if listing.height != before.height:
             self._update_scroll_range()
         if keeps_position or scrolled:
@@ -290,7 +311,9 @@ class PaletteResultsView(QAbstractScrollArea):
 
     def select_row(self, index: int) -> None:
         """Select a row and scroll it into view with its heading."""
-        self.current_index, bar, look = index, self.verticalScrollBar(), theme.current()
+        self.current_index = index
+        bar = self.verticalScrollBar()
+        look = theme.current()
         top = self._listing.get_row_top(index)
         lowest = top + look.px(RESULT_ROW_HEIGHT) + RESULTS_PADDING - self.viewport().height()
         bar.setValue(max(lowest, min(bar.value(), top - look.px(RESULT_HEADING_HEIGHT) - RESULTS_PADDING)))

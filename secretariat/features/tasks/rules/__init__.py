@@ -15,7 +15,9 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.core.text_normalization import is_same_name, name_key
 
-MAX_NOTE_LENGTH, MAX_TASK_LENGTH = 20_000, 200  # characters
+# characters
+MAX_NOTE_LENGTH = 20_000
+MAX_TASK_LENGTH = 200
 
 
 class NoteKind(TextChoices):
@@ -70,7 +72,8 @@ def find_colleague(typed: str, colleagues: Sequence[str]) -> str:
 
 def format_task_preview(task: ParsedTask, today: date) -> str:
     """Describe a task about to be created: « À faire jeudi 3 juin : rappeler Julien Marchand »."""
-    text, day = task.text[:1].lower() + task.text[1:], task.due_on
+    text = task.text[:1].lower() + task.text[1:]
+    day = task.due_on
     if day is None:
         return _("To do: {task}", task=text)
     date_text = f"{format_weekday(day)} {format_day_month(day)}" if day.year == today.year else format_long_date(day)

@@ -82,7 +82,8 @@ def find_due_date(plain: str, today: date) -> DueDateMatch | None:
     candidates = [(match, parse) for pattern, parse in _DATE_PARSERS for match in pattern.finditer(plain)]
     end = 0
     for match, parse in sorted(candidates, key=lambda pair: (pair[0].start(), -pair[0].end())):
-        overlaps, end = match.start() < end, max(end, match.end())
+        overlaps = match.start() < end
+        end = max(end, match.end())
         if overlaps or _describes_something_else(plain[: match.start()], match[0]):
             continue
         with suppress(InvalidDateError):
@@ -123,7 +124,8 @@ def _parse_day_of_month(match: re.Match[str], today: date) -> date | None:
 
 
 def _parse_delay(match: re.Match[str], today: date) -> date:
-    count, unit = _NUMBER_WORDS.get(match[1]) or int(match[1]), match[2]
+    count = _NUMBER_WORDS.get(match[1]) or int(match[1])
+    unit = match[2]
     if unit.startswith(("jour", "day")):
         return today + timedelta(days=_IDIOMATIC_DAY_COUNTS.get(match[1], count))
     if unit.startswith(("semaine", "week")):

@@ -61,7 +61,8 @@ _HALF_DAY = re.compile(r"^ (?=(matin|soir|apr[eè]s[- ]midi)\b)")  # « demain m
 _NO_DIRECT_OBJECT = re.compile(
     r"$|[,(:]|(?:avec|pour|au|a|si|s'il|sur|vers|(?:l')?apres|avant|en|le matin|le soir|about|with)\b"
 )
-MAX_TASKS_PER_NOTE, TASK_SCAN_LENGTH = 3, 2_000
+MAX_TASKS_PER_NOTE = 3
+TASK_SCAN_LENGTH = 2_000
 """Maximum number of tasks created from one note, and of characters scanned for them."""
 
 
@@ -80,7 +81,8 @@ def extract_tasks(note: str, today: date, contact_name: str = "") -> tuple[Parse
 
 def _split_instructions(sentence: str, today: date) -> list[str]:
     """Split a sentence into instructions, each with its « et » clauses and any adjacent date."""
-    parts, instructions = ["", *_CLAUSE.split(sentence)], list[str]()
+    parts = ["", *_CLAUSE.split(sentence)]
+    instructions = list[str]()
     before = ""
     for separator, clause in zip(parts[::2], parts[1::2], strict=True):
         rest = split_due_date(clause, today)[0]
@@ -122,11 +124,9 @@ def _rephrase_as_task(instruction: re.Match[str], text: str, contact_name: str) 
 
     « je le rappelle avec le plan » becomes « rappeler Julien Marchand avec le plan ».
     """
-    verb, rest, pronouns = (
-        text[slice(*instruction.span("verb"))].lower(),
-        text[instruction.end() :].strip(),
-        instruction["whom"].split(),
-    )
+    verb = text[slice(*instruction.span("verb"))].lower()
+    rest = text[instruction.end() :].strip()
+    pronouns = instruction["whom"].split()
     verb = _INFINITIVES.get(instruction["verb"], verb)
     if (
         contact_name

@@ -41,7 +41,9 @@ from secretariat.ui.widgets.text_list import TextList
 if TYPE_CHECKING:
     from secretariat.application import Application
 
-PEOPLE, DATES, DECISIONS = "people", "dates", "decisions"
+PEOPLE = "people"
+DATES = "dates"
+DECISIONS = "decisions"
 _YEAR = timedelta(days=365)
 
 
@@ -73,10 +75,8 @@ class ClubPageData:
 
 def load_club_page_data(app: Application, body_id: int | None) -> ClubPageData:
     """Load the page data of a club or commission, using the first one if ``body_id`` matches none."""
-    now, groups = (
-        app.clock.now(),
-        tuple(committee for committee in app.committees.committees() if committee.kind in JOINABLE_KINDS),
-    )
+    now = app.clock.now()
+    groups = tuple(committee for committee in app.committees.committees() if committee.kind in JOINABLE_KINDS)
     body = next((committee for committee in groups if committee.id == body_id), next(iter(groups), None))
     if body is None:
         return ClubPageData(groups=groups, now=now)
@@ -212,7 +212,8 @@ class ClubPage(QWidget):
         )
 
     def _show(self, group: ClubPageData) -> None:
-        self._group, body = group, group.body
+        self._group = group
+        body = group.body
         self._head.setVisible(body is not None)
         self.warnings.set_result("warn", " ".join(_(warning.message, **warning.values) for warning in group.warnings))
         self._is_showing = True

@@ -80,7 +80,8 @@ class HoursSuggestionStrip(ResultStrip):
 
     def __init__(self, context: UiContext) -> None:
         super().__init__("info")
-        self._context, self._year = context, 0
+        self._context = context
+        self._year = 0
         self._occasions: Sequence[VolunteerOccasion] = ()
         self._is_allowed = True
         self.choose_button = button(_("Choose meetings"), "link", compact=True, on=self.show_occasions_menu)
@@ -97,7 +98,8 @@ class HoursSuggestionStrip(ResultStrip):
 
     def show_occasions(self, year: int, occasions: Sequence[VolunteerOccasion]) -> None:
         """Show the meetings of a year whose attendance is not yet recorded as hours."""
-        self._year, self._occasions = year, occasions
+        self._year = year
+        self._occasions = occasions
         minutes = sum(occasion.total_minutes for occasion in occasions)
         message = ngettext(
             "Attendance at {count} meeting adds {time} of volunteering to record.",
@@ -146,11 +148,9 @@ class HoursSuggestionStrip(ResultStrip):
 
     @needs(Permission.COMMON)
     def _record_hours(self, occasions: Sequence[VolunteerOccasion], length: int = 0) -> None:
-        service, year, keys = (
-            self._context.opened.service(VolunteeringService),
-            self._year,
-            {occasion.key for occasion in occasions},
-        )
+        service = self._context.opened.service(VolunteeringService)
+        year = self._year
+        keys = {occasion.key for occasion in occasions}
         act(self._context, lambda _progress: service.record_hours(year, keys, length), owner=self)
 
 
@@ -158,7 +158,8 @@ class RateEditor(FormPanel):
     """List the hourly rates and produce a ``SetHourRate`` command."""
 
     def __init__(self, context: UiContext) -> None:
-        self.rates_label, self.amount = label("", "", wrap=True), MoneyEdit()
+        self.rates_label = label("", "", wrap=True)
+        self.amount = MoneyEdit()
         form = FormWidget(context)
         form.add_date("since", _("Effective from"), tense=DateTense.EITHER, span=6, required=True)
         form.add("amount", _("Value of one hour"), self.amount, 6)
@@ -190,7 +191,8 @@ def build_hours_documents_menu(
     context: UiContext, owner: QWidget, period: MembershipPeriod, entry: HoursRow | None
 ) -> PlainMenu:
     """Build the print menu for a year's volunteer documents, starting with those of the entry's person."""
-    service, menu = context.opened.service(VolunteeringService), PlainMenu(owner)
+    service = context.opened.service(VolunteeringService)
+    menu = PlainMenu(owner)
     menu.aboutToHide.connect(menu.deleteLater)
 
     def add_entry(title: str, write: PdfWriteFunction) -> None:
@@ -219,7 +221,8 @@ def build_hours_documents_menu(
     return menu
 
 
-_YEARS, _MEMBER_COLUMN_MIN_WIDTH = 6, 1000
+_YEARS = 6
+_MEMBER_COLUMN_MIN_WIDTH = 1000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -303,7 +306,8 @@ class HoursPage(QWidget):
         super().__init__(parent)
         self._context = context
         self._year_hours: AnnualVolunteerHours | None = None
-        self.proposal, self.figures = HoursSuggestionStrip(context), label("", "small", wrap=True)
+        self.proposal = HoursSuggestionStrip(context)
+        self.figures = label("", "small", wrap=True)
         self.rate = button(_("Hourly rate"), on=self.rate_requested.emit, needs=Permission.COMMON)
         self.documents_button = button(
             _("Print"), tip=_("Print time sheets and certificates"), on=self._on_documents_clicked
@@ -318,7 +322,8 @@ class HoursPage(QWidget):
             on=lambda: self.entry_requested.emit(None),
             needs=Permission.COMMON,
         )
-        self.model, self.sums = RowTableModel(_columns()), RowTableModel(_sum_columns())
+        self.model = RowTableModel(_columns())
+        self.sums = RowTableModel(_sum_columns())
         self.table = RowTableView(self.model, row_height=32, name=_("Volunteer hours"))
         self.sum_table = RowTableView(self.sums, row_height=32, name=_("Hours by member"))
         self.sum_table.setMinimumWidth(330)
@@ -369,10 +374,12 @@ class HoursPage(QWidget):
         self, year_hours: AnnualVolunteerHours, this_year: int, occasions: Sequence[VolunteerOccasion]
     ) -> None:
         """Show a year's hours, and the hours suggested from attendance."""
-        month, years = year_hours.period.starts_on.month, range(this_year, this_year - _YEARS, -1)
+        month = year_hours.period.starts_on.month
+        years = range(this_year, this_year - _YEARS, -1)
         self.year.set_options([(year, format_year_containing(date(year, month, 1), month)) for year in years])
         self.year.set_value(year_hours.period.year)
-        self._year_hours, entries = year_hours, year_hours.entries
+        self._year_hours = year_hours
+        entries = year_hours.entries
         self.model.replace(list(entries))
         self.sums.replace(
             [_MemberTotalRow(id=member_total.party_id, row=member_total) for member_total in year_hours.sums]
@@ -430,7 +437,8 @@ class HoursEditor(FormPanel):
         today: date,
     ) -> None:
         """Open the form for an entry, or for a new one if None; ``events`` are listed in the given order."""
-        self._entry, self._today = entry, today
+        self._entry = entry
+        self._today = today
         self._events = {event.id: event for event in events}
         event_options = [(event.id, f"{format_short_date(event.starts_at)} · {event.title}") for event in events]
         if entry is not None and entry.event_id is not None and entry.event_id not in self._events:

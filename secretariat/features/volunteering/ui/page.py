@@ -30,7 +30,8 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, row
 
-GROUP, HOURS = "group", "hours"
+GROUP = "group"
+HOURS = "hours"
 _KINDS = (CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE)
 
 
@@ -47,7 +48,8 @@ class _HoursData:
 
 
 def _load_hours(app: Application, year: int | None = None) -> _HoursData:
-    service, today = app.service(VolunteeringService), app.today
+    service = app.service(VolunteeringService)
+    today = app.today
     this_year = app.association.period().year
     year = year or this_year
     events = list(dict.fromkeys((*app.events.year_rows(year - 1), *app.events.year_rows(year))))
@@ -88,7 +90,8 @@ class VolunteeringPage(MandatesPage):
             HOURS: (_("Hours"), self.hours),
         }
         self._set_parts(parts)
-        self.hours_editor, self.rate_editor = HoursEditor(context.drafts), RateEditor(context)
+        self.hours_editor = HoursEditor(context.drafts)
+        self.rate_editor = RateEditor(context)
         self._add_editor(self.hours_editor, self._service.save_hours)
         self._add_editor(self.rate_editor, self._service.set_hour_rate)
         self.parts.chosen.connect(lambda _key: self._show_header())

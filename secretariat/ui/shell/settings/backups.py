@@ -176,7 +176,8 @@ class BackupsSection(SettingsSection):
                 else ("warn", _("Backups are no longer copied to the second location"))
             )
             if state.copies.is_on_same_disk:
-                tone, title = "warn", _(_SAME_DISK)
+                tone = "warn"
+                title = _(_SAME_DISK)
             self.copy_status.set_result(tone, title, format_mirror_status(state.copies))
         elif day:
             self.copy_status.set_result(
@@ -242,7 +243,8 @@ class BackupsSection(SettingsSection):
 
     def copy_elsewhere(self) -> None:
         """Ask for a file name and copy the database to it. Records the date if it is on another disk."""
-        state, app = self._state, self.context.app
+        state = self._state
+        app = self.context.app
         if state is None or app is None:
             return
         today = self.context.to_local_time(app.clock.now()).date()
@@ -275,7 +277,8 @@ class BackupsSection(SettingsSection):
     @needs(Permission.ADMINISTRATION)
     def restore(self) -> None:
         """Ask for confirmation, then replace the database with the selected backup. The old file is kept."""
-        backup, state = self.selected_backup(), self._state
+        backup = self.selected_backup()
+        state = self._state
         if backup is None or state is None:
             return
         then = ngettext("The backup holds {count} member", "The backup holds {count} members", backup.member_count)

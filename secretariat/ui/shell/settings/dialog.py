@@ -74,7 +74,8 @@ class SettingsDialog(ModalDialog):
 
     def __init__(self, window: QWidget, context: UiContext, section: str) -> None:
         super().__init__(window, _("Settings"), size=_SIZE)
-        self._context, self._specs = context, list_sections(window, context)
+        self._context = context
+        self._specs = list_sections(window, context)
         self._sections: dict[str, SettingsSection] = {}
         self._buttons: dict[str, QPushButton] = {}
         self._group = QButtonGroup(self)

@@ -60,7 +60,8 @@ class WorkstationSection(SettingsSection):
         self.open_last.toggled.connect(self._save_open_last)
 
     def _save_user_name(self) -> None:
-        settings, name = self.context.settings, " ".join(self.actor.text().split())
+        settings = self.context.settings
+        name = " ".join(self.actor.text().split())
         if name == settings.actor:
             return
         settings.actor = name

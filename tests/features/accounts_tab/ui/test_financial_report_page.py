@@ -80,7 +80,8 @@ def test_what_is_owed_opens_its_list_and_a_figures_filter_ends_when_the_page_is_
 def test_the_report_of_a_year_that_the_assembly_does_not_approve_is_attached_only_if_confirmed(
     window: MainWindow, page: FinancialReportPage
 ) -> None:
-    app, questions = window.context.opened, []
+    app = window.context.opened
+    questions = []
     meeting_id = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today + timedelta(days=20))
     )

@@ -114,7 +114,8 @@ def test_ticks_give_the_balance_of_the_statement_and_each_side_of_a_transfer_has
     book.select("Dépôt")
     book.hands.press("Space")
     assert book.footer().startswith("Solde vérifié : 300 ")
-    table, model = book.page.transactions.list.table, book.page.transactions.list.model
+    table = book.page.transactions.list.table
+    model = book.page.transactions.list.model
     book.hands.click(table.viewport(), table.visualRect(model.index(1, model.columnCount() - 1)).center())
     assert book.footer().startswith("Solde vérifié : −300 ")
     book.hands.press("Ctrl+Z")
@@ -181,7 +182,9 @@ def test_an_expense_is_split_for_an_event_with_a_new_category_and_a_receipt(
     book: BookDriver, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     event = CreateEvent(title="Concert", starts_on=TODAY, starts=time(20), ends_on=TODAY, ends=time(22))
-    event_id, scan, opened = book.app.events.create_event(event), home / "ticket.jpg", list[QUrl]()
+    event_id = book.app.events.create_event(event)
+    scan = home / "ticket.jpg"
+    opened = list[QUrl]()
     scan.write_bytes(b"scan")
     book.window.context.ask_open = lambda *_given: scan
     monkeypatch.setattr(QDesktopServices, "openUrl", lambda url: not opened.append(url))

@@ -40,7 +40,8 @@ def test_first_person_added_brings_the_present_one(window: MainWindow, home: Pat
 
 def test_unknown_computer_reads_until_its_user_is_chosen(window: MainWindow, home: Path) -> None:
     open_club(window, home, has_users=True)
-    store, question = window.context.opened.store, window.findChild(UserChoiceDialog)
+    store = window.context.opened.store
+    question = window.findChild(UserChoiceDialog)
     assert question.chosen_name == "Camille Morel"
     question.reject()
     settle(window)

@@ -45,7 +45,9 @@ def statement(app: Application, folder: Path) -> Path:
     transfers = [payment for payment in app.dues.payments() if payment.method is PaymentMethod.TRANSFER]
     for transfer in transfers[:6]:  # few owe in this small association
         app.dues.cancel_payment(CancelPayment(id=transfer.id, version=transfer.version, reason="Essai"))
-    dues, balance, rows = owing(app), compute_sample_opening(app, app.today), ["Date;Libellé;Montant;Solde"]
+    dues = owing(app)
+    balance = compute_sample_opening(app, app.today)
+    rows = ["Date;Libellé;Montant;Solde"]
     lines = [
         *((f"VIR SEPA RECU {due.name.upper()} {due.reference}", due.balance) for due in dues[:3]),
         (f"VIR INST RECU {dues[3].name.upper()} COTISATION", dues[3].balance),
@@ -143,7 +145,8 @@ def test_an_unticked_line_is_left_to_decide_and_undo_brings_the_others_back(
     opened: MainWindow, hands: SimulatedUser, view: BankView
 ) -> None:
     app = get_app(opened)
-    first, before = app.service(BankService).unmatched_lines()[0], app.dues.debts()
+    first = app.service(BankService).unmatched_lines()[0]
+    before = app.dues.debts()
     press(hands, "Space", "Return")
     assert (view.line.row, view.line.title.text()) == (first, "Ligne 1 sur 6")
     press(hands, "Ctrl+Z")
@@ -154,7 +157,8 @@ def test_an_unticked_line_is_left_to_decide_and_undo_brings_the_others_back(
 def test_the_box_of_the_header_and_ctrl_a_untick_every_line_and_tick_them_again(
     opened: MainWindow, hands: SimulatedUser, view: BankView
 ) -> None:
-    header, waiting = view.certain.table.horizontalHeader(), get_app(opened).service(BankService).unmatched_lines()
+    header = view.certain.table.horizontalHeader()
+    waiting = get_app(opened).service(BankService).unmatched_lines()
     QTest.mouseClick(header.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(20, header.height() // 2))
     press(hands, "Return")
     assert (len(view.certain.unticked), get_app(opened).service(BankService).unmatched_lines()) == (3, waiting)
@@ -203,7 +207,8 @@ def test_shares_that_do_not_add_up_are_refused_where_they_are_typed(
 def test_a_transfer_for_places_asks_which(opened: MainWindow, hands: SimulatedUser) -> None:
     """TRE-08."""
     app = get_app(opened)
-    price, category = Decimal(37), classed(app, 0, CategoryKey.EVENTS).counterpart
+    price = Decimal(37)
+    category = classed(app, 0, CategoryKey.EVENTS).counterpart
     app.ledger.save_receivable(
         SaveReceivable(
             counterparty="Nadia Nasri",
@@ -370,7 +375,8 @@ def test_enter_takes_no_guess_until_it_is_chosen(opened: MainWindow, hands: Simu
 def test_a_transfer_of_helloasso_asks_for_its_payments_and_ctrl_i_brings_them(
     opened: MainWindow, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    app, asked = get_app(opened), []
+    app = get_app(opened)
+    asked = []
     monkeypatch.setattr(opened.context, "ask_open", lambda _owner, title, *_kinds: asked.append(title))
     import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR SEPA RECU HELLOASSO;;61300,00")  # more than it holds
     opened.go_to(BankLinesRoute())
@@ -411,7 +417,8 @@ def test_a_key_leads_into_the_next_part_and_round_to_the_first(opened: MainWindo
 
 
 def test_a_line_pays_the_grant_of_its_funder(opened: MainWindow, hands: SimulatedUser, tmp_path: Path) -> None:
-    app, file = get_app(opened), tmp_path / "mai.csv"
+    app = get_app(opened)
+    file = tmp_path / "mai.csv"
     granted(app, 4321, funder="Ademe")
     file.write_text(f"Date;Libellé;Débit;Crédit\n{app.today};VIR ADEME;;4321,00", encoding="utf-8")
     opened.go_to(BankLinesRoute(file))
@@ -424,7 +431,8 @@ def test_a_line_pays_the_grant_of_its_funder(opened: MainWindow, hands: Simulate
 def test_table_taken_for_something_else_is_imported_with_the_chosen_columns_which_are_remembered(
     opened: MainWindow, hands: SimulatedUser, tmp_path: Path
 ) -> None:
-    file, bank = tmp_path / "dons.csv", get_app(opened).service(BankService)
+    file = tmp_path / "dons.csv"
+    bank = get_app(opened).service(BankService)
     file.write_text("Quand;Qui;Contact;Combien;Rang\n22/03/2027;Odin;odin@x.example;61,00;4\n", "utf-8")
     opened.go_to(BankLinesRoute(file))
     hands.wait(READ_MS)

@@ -99,7 +99,8 @@ def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
 
     page = open_charters_page(opened)
     assert page.detail is not None
-    who, site = page.detail.published[0], home / "site.html"
+    who = page.detail.published[0]
+    site = home / "site.html"
     for menu, prefix in (
         (page.build_publish_menu(), "Liste"),
         (page.build_charter_menu(), "Version 1"),
@@ -163,7 +164,8 @@ def test_the_first_page_and_the_card_warn_near_the_threshold_of_the_hatvp(opened
 
 
 def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(opened: MainWindow) -> None:
-    page, app = open_charters_page(opened), opened.context.opened
+    page = open_charters_page(opened)
+    app = opened.context.opened
     letters = app.service(CharterDocumentsService).build_requests(page.charter.id)
     chosen = {
         recipient.party_id: (recipient.channel,)

@@ -63,7 +63,8 @@ def pay(window: MainWindow, **more: object) -> int:
 @pytest.fixture(autouse=True)
 def _owed(opened: MainWindow) -> None:
     """In the small demonstration, last year is all paid."""
-    dues, year = get_app(opened).dues, last_year(opened)
+    dues = get_app(opened).dues
+    year = last_year(opened)
     row = next(row for row in dues.payments() if year.contains(row.paid_on))
     dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Impayé", ended_on=row.paid_on))
 
@@ -100,7 +101,8 @@ def test_the_checks_the_file_and_the_lock_follow_each_other_and_each_button_lead
 
 
 def test_whatever_may_be_missing_has_its_own_words_and_its_button(opened: MainWindow) -> None:
-    view, year = shown(opened), last_year(opened)
+    view = shown(opened)
+    year = last_year(opened)
     assert view.accounts is not None
     gaps = tuple(
         ClosingIssue(lack=lack, count=2, amount=Decimal(5), days=year, account="Compte") for lack in ClosingIssueKind
@@ -117,7 +119,8 @@ def test_tab_goes_from_the_period_to_what_is_missing_and_ends_on_the_lock(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
     pay(opened)
-    view, met = shown(opened), list[QWidget]()
+    view = shown(opened)
+    met = list[QWidget]()
     assert view.period.hasFocus()
     while not view.locking.lock.hasFocus() and len(met) < 30:
         hands.press("Tab")
@@ -137,7 +140,8 @@ def test_a_file_that_was_given_is_had_again_after_the_accounts_changed(opened: M
 def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(
     opened: MainWindow, hands: SimulatedUser, home: Path, notices: list[Notice], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    view, handed = shown(opened), list[Path]()
+    view = shown(opened)
+    handed = list[Path]()
     opened.context.ask_save = lambda _parent, _title, name, _kinds: home / name
     monkeypatch.setattr(
         "secretariat.features.accounts_tab.ui.accountant_page.open_file", lambda _context, path: handed.append(path)
@@ -169,8 +173,12 @@ def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(
 def test_locking_is_asked_wins_over_undo_and_is_lifted_with_a_reason(
     opened: MainWindow, hands: SimulatedUser, notices: list[Notice]
 ) -> None:
-    payment, app, year = pay(opened), get_app(opened), last_year(opened)
-    entry, view, asked = app.history()[0].id, shown(opened), list[str]()
+    payment = pay(opened)
+    app = get_app(opened)
+    year = last_year(opened)
+    entry = app.history()[0].id
+    view = shown(opened)
+    asked = list[str]()
     for answer in (False, True):
         opened.context.ask = lambda _parent, title, _text, answer=answer, **_options: asked.append(title) or answer
         hands.double_click(view.locking.lock)
@@ -198,7 +206,8 @@ def test_locking_is_asked_wins_over_undo_and_is_lifted_with_a_reason(
 def test_a_period_that_runs_is_not_locked_and_any_two_days_are_a_period(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
-    view, year = shown(opened), last_year(opened).first_on.year
+    view = shown(opened)
+    year = last_year(opened).first_on.year
     view.period.activated.emit(0)
     settle(opened)
     assert (view.locking.lock.isEnabled(), "provisoire" in view.dates.text()) == (False, True)

@@ -40,7 +40,8 @@ WHOLE = "Vos comptes correspondent au relevé."
 
 @pytest.fixture
 def she(window: MainWindow, hands: SimulatedUser, home: Path) -> Treasurer:
-    file, clock = home / "years.secretariat", FixedClock(morning(date(2026, 1, 5)))
+    file = home / "years.secretariat"
+    clock = FixedClock(morning(date(2026, 1, 5)))
     app = Application(Store.create(file, clock=clock))
     with app.store.write("Sample") as unit:
         unit.add(

@@ -51,10 +51,12 @@ def test_the_tab_opens_on_what_is_owed_of_every_year_the_oldest_first(opened: Ma
     dues.call_dues(copy_fields(CallDues, dues.campaign_draft(), called_on=get_app(opened).today))
     opened.show_tab("dues")
     hands.wait(200)
-    page, owed = opened.current_page(), (*dues.debts(), *dues.other_debts())
+    page = opened.current_page()
+    owed = (*dues.debts(), *dues.other_debts())
     assert isinstance(page, DuesPage)
     view = page.debts
-    rows, total = view.list.model.shown_rows(), format_money(sum(due.balance for due in owed), "EUR")
+    rows = view.list.model.shown_rows()
+    total = format_money(sum(due.balance for due in owed), "EUR")
     assert view.isVisible()
     assert len({due.year for due in owed}) > 1
     assert view.card.title.text() == f"{total} à encaisser"
@@ -89,7 +91,8 @@ def test_the_button_counts_those_whom_the_desk_then_writes_to(
 def test_two_keys_collect_a_debt_and_a_doubled_one_collects_no_other(
     opened: MainWindow, hands: SimulatedUser, view: DebtsView
 ) -> None:
-    app, row = get_app(opened), view.list.table.current_row()
+    app = get_app(opened)
+    row = view.list.table.current_row()
     before = len(app.dues.payments())
     hands.press("Return")
     hands.press_twice("Ctrl+Return")
@@ -129,7 +132,8 @@ def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_e
 def test_an_exchange_stays_in_the_history_and_its_promise_holds_the_reminder_back(
     opened: MainWindow, hands: SimulatedUser, view: DebtsView
 ) -> None:
-    row, day = view.list.table.current_row(), get_app(opened).today + timedelta(days=9)
+    row = view.list.table.current_row()
+    day = get_app(opened).today + timedelta(days=9)
     hands.click(
         next(button for button in view.inspector.findChildren(QPushButton) if button.text() == "Noter une conversation")
     )
@@ -217,7 +221,8 @@ def test_a_refused_reminder_that_is_no_longer_true_does_not_go_by_post(opened: M
 def test_the_tab_counts_who_owes_whichever_part_is_shown(
     opened: MainWindow, hands: SimulatedUser, view: DebtsView
 ) -> None:
-    page, rows = opened.current_page(), view.list.model.shown_rows()
+    page = opened.current_page()
+    rows = view.list.model.shown_rows()
     assert isinstance(page, DuesPage)
     page.show_subtab("scale")
     hands.wait(200)
@@ -233,7 +238,8 @@ def test_a_late_member_is_reminded_from_its_menu_in_the_list_of_members(
 ) -> None:
     opened.show_tab("members")
     hands.wait(200)
-    page, late = opened.current_page(), get_app(opened).dues.debts_detail().rows[0]
+    page = opened.current_page()
+    late = get_app(opened).dues.debts_detail().rows[0]
     member = next(row for row in get_app(opened).overview.rows() if row.id == late.id)
     menu = page.actions_.build_menu([member])  # type: ignore[attr-defined]
     next(action for action in list_entries(menu) if action.text() == "Relancer").trigger()
@@ -260,7 +266,8 @@ def test_on_a_narrow_window_a_key_shows_the_debtor(opened: MainWindow, hands: Si
 def test_a_low_window_shows_the_button_and_all_three_years_that_a_payment_settles(
     opened: MainWindow, hands: SimulatedUser, view: DebtsView
 ) -> None:
-    app, row = get_app(opened), view.list.table.current_row()
+    app = get_app(opened)
+    row = view.list.table.current_row()
     for payment in app.dues.payments_for(row.id):
         app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Essai"))
     opened.resize(911, 485)
@@ -288,7 +295,8 @@ def test_payments_are_totalled_by_year(opened: MainWindow, hands: SimulatedUser)
     hands.wait(200)
     page = opened.current_page()
     assert isinstance(page, DuesPage)
-    view, everything = page.payments, get_app(opened).dues.payments()
+    view = page.payments
+    everything = get_app(opened).dues.payments()
     view.year.setFocus()
     hands.press("Down")
     latest = [
@@ -317,7 +325,8 @@ def test_an_invoice_is_printed_from_its_menu(view: DebtsView, opened: MainWindow
 def test_a_debtor_who_holds_credit_is_paid_with_it_from_its_panel(
     opened: MainWindow, hands: SimulatedUser, view: DebtsView
 ) -> None:
-    app, row = get_app(opened), view.list.table.current_row()
+    app = get_app(opened)
+    row = view.list.table.current_row()
     kept = RecordPayment(party_id=row.id, paid_on=app.today, amount=row.owed / 2, allocation={}, keep_credit=True)
     app.dues.record_payment(kept)
     hands.wait(200)

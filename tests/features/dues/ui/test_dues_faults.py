@@ -42,7 +42,8 @@ def test_the_list_of_members_stays_with_its_year_when_the_next_is_called(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
     """DUES-04: « Cotisation 2026 » showed the amounts of 2027, and the foot those of no year."""
-    app, page = get_app(opened), page_of(opened, hands, MembersRoute())
+    app = get_app(opened)
+    page = page_of(opened, hands, MembersRoute())
     (column,) = (column for column in page.model.columns if column.key == "dues")
 
     def read_footer() -> str:
@@ -51,7 +52,8 @@ def test_the_list_of_members_stays_with_its_year_when_the_next_is_called(
     def read_list() -> object:
         return [(row.status, column.text(row)) for row in page.model.rows], read_footer()
 
-    before, called = read_list(), app.dues.campaign_detail().figures.called.amount
+    before = read_list()
+    called = app.dues.campaign_detail().figures.called.amount
     app.dues.call_dues(copy_fields(CallDues, app.dues.campaign_draft(), called_on=app.today))
     hands.wait(200)
     assert app.dues.campaign_detail().rows[0].year == app.today.year + 1
@@ -61,7 +63,8 @@ def test_the_list_of_members_stays_with_its_year_when_the_next_is_called(
 
 def test_the_reference_of_a_payment_is_found_listed_and_shown(opened: MainWindow, hands: SimulatedUser) -> None:
     """DUES-09: it was kept and never seen again. What is exported are the columns of the list."""
-    paid, view = pay(opened, 10, reference="VIR ALIZE 2026"), page_of(opened, hands, PaymentsRoute()).payments
+    paid = pay(opened, 10, reference="VIR ALIZE 2026")
+    view = page_of(opened, hands, PaymentsRoute()).payments
     hands.type("vir alize", into=view.list.search)
     hands.wait(300)
     (row,) = view.list.model.shown_rows()
@@ -109,7 +112,8 @@ def test_a_part_of_a_credit_is_refunded_once_from_the_panel_of_its_payment(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
     app = get_app(opened)
-    paid, view = pay(opened, 9_000, keep_credit=True), page_of(opened, hands, PaymentsRoute()).payments
+    paid = pay(opened, 9_000, keep_credit=True)
+    view = page_of(opened, hands, PaymentsRoute()).payments
     credit = app.dues.payments(ids=[paid])[0].credit
     view.list.table.select_id(paid)
     hands.click(view.inspector.refund)
@@ -122,7 +126,8 @@ def test_a_part_of_a_credit_is_refunded_once_from_the_panel_of_its_payment(
 
 
 def test_a_payment_is_put_under_another_member_by_keys(opened: MainWindow, hands: SimulatedUser) -> None:
-    paid, view = pay(opened, 10), page_of(opened, hands, PaymentsRoute()).payments
+    paid = pay(opened, 10)
+    view = page_of(opened, hands, PaymentsRoute()).payments
     view.list.table.select_id(paid)
     view.list.table.setFocus()
     hands.press("F2")
@@ -139,7 +144,8 @@ def test_a_payment_is_put_under_another_member_by_keys(opened: MainWindow, hands
 def test_a_cheque_says_that_it_waits_then_how_it_came_back_and_so_does_its_debtor(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
-    paid, view = pay(opened, 10, method=PaymentMethod.CHEQUE), page_of(opened, hands, PaymentsRoute()).payments
+    paid = pay(opened, 10, method=PaymentMethod.CHEQUE)
+    view = page_of(opened, hands, PaymentsRoute()).payments
     view.list.table.select_id(paid)
     assert view.inspector.pill.text == "À remettre"
     get_app(opened).dues.create_deposit_slip([paid])

@@ -145,7 +145,8 @@ def test_an_open_payment_follows_what_was_paid_elsewhere_and_keeps_what_was_type
 def test_a_due_that_was_unticked_stays_so_when_another_one_is_paid_elsewhere(
     screen: Screen, app: Application, members: dict[str, int]
 ) -> None:
-    card, party_id = screen.open_payment("Caillou & Fils").debts, members["Caillou"]
+    card = screen.open_payment("Caillou & Fils").debts
+    party_id = members["Caillou"]
     due = app.dues.payment_draft(party_id).dues[0]
     dues = tuple(replace(due, charge=replace(due.charge, id=id_)) for id_ in (901, 902))
     card.set_draft(replace(app.dues.payment_draft(party_id), dues=dues))
@@ -505,7 +506,8 @@ def footer_text(footer: QWidget) -> str:
 
 
 def test_the_columns_of_both_lists_come_back(screen: Screen, qtbot: QtBot, app_theme: Theme, app: Application) -> None:
-    page, settings = screen.page, Settings()
+    page = screen.page
+    settings = Settings()
     page.context.settings = settings
     page.season.list.table.column_layout.set_shown("number", True)
     page.payments.list.table.column_layout.set_shown("bank", True)

@@ -44,7 +44,10 @@ from tests.helpers.workstations import other_workstation
 
 NOON = datetime(2027, 6, 1, 12, tzinfo=ZoneInfo("Europe/Paris"))
 FORTY = [f"{first}{vowel}x Conseil" for first in "DGJKMPRZ" for vowel in "aeiou"]
-BRUME, CAILLOU, NACELLE = 1, 2, 3  # they owe 600, 300 and 1 200 €
+# they owe 600, 300 and 1 200 €
+BRUME = 1
+CAILLOU = 2
+NACELLE = 3
 
 
 def opened_on(
@@ -95,7 +98,8 @@ def test_forty_cheques_are_typed_totalled_and_slipped_in_twelve_keys_each(
     window: MainWindow, home: Path, hands: SimulatedUser
 ) -> None:
     """DUES-12. A name of three letters, a number of seven figures, and Entrée after each."""
-    batch, names = opened_on(window, home, *FORTY), FORTY[1::2] + FORTY[::2]
+    batch = opened_on(window, home, *FORTY)
+    names = FORTY[1::2] + FORTY[::2]
     hands.type("12000", into=batch.total.control_total_edit)
     hands.press("Return")
     typed = [(name[:3].lower(), str(4_410_000 + rank)) for rank, name in enumerate(names)]

@@ -137,7 +137,8 @@ def test_a_new_scale_begins_with_the_year_of_the_association(qtbot, app_theme, a
     prepare(app)
     with app.store.write("Sample") as unit:
         association = unit.get(Association, 1)
-        association.year_kind, association.year_start_month = MembershipYearKind.FIXED, 9
+        association.year_kind = MembershipYearKind.FIXED
+        association.year_start_month = 9
     shown = Screen(qtbot, app_theme, app)
     shown.page.go_to(DuesScalesRoute())
     shown.settle()

@@ -68,7 +68,9 @@ class Club:
     """Show the dues page of a club of five on 1 June 2027; ``ids`` holds the party ids by first name."""
 
     def __init__(self, qtbot: QtBot, theme: Theme, app: Application) -> None:
-        self.qtbot, self.app, categories = qtbot, app, create_club(app)
+        self.qtbot = qtbot
+        self.app = app
+        categories = create_club(app)
         self.ids = {
             name: app.members.add_member(
                 AddMember(kind=PartyKind.PERSON, first_name=name, last_name="Martin", category_id=categories[rate])
@@ -78,7 +80,8 @@ class Club:
         app.members.group_into_household([self.ids["Claire"], self.ids["Denis"]])
         self.routes: list[Route] = []
         self.context = make_context(QApplication.instance(), theme, app)
-        self.context.member_kind, self.context.go_to = app.member_kind, self.routes.append
+        self.context.member_kind = app.member_kind
+        self.context.go_to = self.routes.append
         self.context.ask = lambda *_args, **_options: True
         app.changes.subscribe(self.context.feed.post)
         self.page = DuesPage(self.context)

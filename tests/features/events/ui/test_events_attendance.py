@@ -68,8 +68,10 @@ def assert_nothing_listens(door: MobileCheckInServer) -> None:
 def test_the_door_listens_as_long_as_its_window_is_open(
     screen: Screen, hands: SimulatedUser, app: Application, clock: FixedClock
 ) -> None:
-    window, panel = open_door(screen, hands), screen.page.panel
-    door, picture = window.server, window.code.grab().toImage().convertToFormat(QImage.Format.Format_RGBA8888)
+    window = open_door(screen, hands)
+    panel = screen.page.panel
+    door = window.server
+    picture = window.code.grab().toImage().convertToFormat(QImage.Format.Format_RGBA8888)
     seen = Image.frombytes("RGBA", (picture.width(), picture.height()), bytes(picture.constBits())).convert("L")
     assert [code.text for code in zxingcpp.read_barcodes(seen)] == [door.link]
     exchange(door, gesture("in", person=panel.detail.registrations[0].id))

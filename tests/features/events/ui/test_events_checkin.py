@@ -98,7 +98,8 @@ def test_an_old_card_and_a_forged_one_are_refused_with_the_reason(
     screen: Screen, hands: SimulatedUser, app: Application
 ) -> None:
     """EVENTS-04"""
-    door, key = screen.page.panel.check_in, app.association.detail().card_key
+    door = screen.page.panel.check_in
+    key = app.association.detail().card_key
     hands.click(door.field)
     scan(hands, build_card_code(key, "0042", date(2025, 12, 31)))
     assert result_text(door).startswith("Cette carte a expiré le 31 décembre 2025. Cherchez la personne par son nom.")
@@ -111,7 +112,8 @@ def test_an_old_card_and_a_forged_one_are_refused_with_the_reason(
 def test_a_card_that_is_not_on_the_list_never_opens_a_menu_that_the_next_one_would_choose_from(
     screen: Screen, hands: SimulatedUser, app: Application
 ) -> None:
-    door, key = screen.page.panel.check_in, app.association.detail().card_key
+    door = screen.page.panel.check_in
+    key = app.association.detail().card_key
     hands.click(door.field)
     scan(hands, build_card_code(key, "0043-01", date(2027, 12, 31)))
     assert result_text(door) == "Hugo Delmas n’est pas sur la liste / Abeille IA"
@@ -130,11 +132,10 @@ def test_a_card_that_is_not_on_the_list_never_opens_a_menu_that_the_next_one_wou
 def test_two_cards_in_a_row_are_two_people_on_a_slow_computer_too(
     screen: Screen, hands: SimulatedUser, app: Application
 ) -> None:
-    door, key = screen.page.panel.check_in, app.association.detail().card_key
-    person, company = (
-        app.events.search_people("Delmas")[0].person_id,
-        app.events.search_people("Delmas")[0].organisation_id,
-    )
+    door = screen.page.panel.check_in
+    key = app.association.detail().card_key
+    person = app.events.search_people("Delmas")[0].person_id
+    company = app.events.search_people("Delmas")[0].organisation_id
     app.events.register(RegisterParticipant(event_id=1, person_id=person, organisation_id=company))
     hands.click(door.field)
     with hands.slow_computer():
@@ -367,7 +368,8 @@ def test_a_low_panel_shows_its_people_and_opens_on_who_was_looked_for(
     page = show(qtbot, app_theme, app, (910, 420)).page
     page.go_to(EventRoute(event_id, ids[-1]))
     hands.wait(300)
-    people, bar = page.panel.check_in.people, page.panel.scroller.verticalScrollBar()
+    people = page.panel.check_in.people
+    bar = page.panel.scroller.verticalScrollBar()
     assert (people.current_row().id, bar.maximum()) == (ids[-1], 0)
     assert people.viewport().rect().contains(people.visualRect(people.currentIndex()).center())
     assert (list_height := people.height()) >= 88

@@ -74,7 +74,8 @@ def visible_dialog() -> QDialog:
 
 
 def drop(file: Path, on: QWidget, hands: SimulatedUser) -> ParticipantImportDialog:
-    data, how = QMimeData(), (Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
+    data = QMimeData()
+    how = (Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
     data.setUrls([QUrl.fromLocalFile(str(file))])
     QApplication.sendEvent(on, QDragEnterEvent(on.rect().center(), Qt.DropAction.CopyAction, data, *how))
     QApplication.sendEvent(on, QDropEvent(QPointF(on.rect().center()), Qt.DropAction.CopyAction, data, *how))
@@ -177,7 +178,8 @@ def test_a_file_that_names_another_event_is_told(app: Application, name: str, is
 def test_the_bar_of_a_coming_event_shows_the_places_taken(screen: Screen, app: Application) -> None:
     event_id = app.events.create_event(draft("Soirée", date(2027, 6, 22), capacity=2))
     screen.page.show_record(event_id)
-    bar, filled = screen.page.panel._bar, []
+    bar = screen.page.panel._bar
+    filled = []
     for name in ("Luc Roy", "Zoé Lenoir"):
         app.events.register(RegisterParticipant(event_id=event_id, name=name))
         screen.settle()
@@ -320,7 +322,8 @@ def test_the_excused_are_among_the_registered_as_in_the_panel(screen: Screen, ha
     hands.wait()
     door.open_import("Nadia Nasri\nPaul Martin")
     hands.wait()
-    dialog, counts = visible_dialog(), door.controller.detail.row.counts
+    dialog = visible_dialog()
+    counts = door.controller.detail.row.counts
     text = " ".join(widget.text() for widget in dialog.findChildren(QLabel)).replace("\u00a0", " ")
     dialog.reject()
     assert (counts.excused, f" {counts.registered} inscrit" in text) == (1, True)

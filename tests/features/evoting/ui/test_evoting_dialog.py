@@ -47,7 +47,8 @@ from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.page_setup import show_page
 from tests.helpers.ui.windows import settle
 
-ENTER, DELETE = Qt.Key.Key_Return, Qt.Key.Key_Delete
+ENTER = Qt.Key.Key_Return
+DELETE = Qt.Key.Key_Delete
 
 
 @pytest.fixture

@@ -53,7 +53,10 @@ advance.advance_for | 14 | pour les élections seulement
 board | 15 | Le conseil compte ; 3 membres au moins ; 3 au plus ; pour 3 ans
 board.election | 15 | au plus grand nombre de voix
 """
-AUBERT, MORIN, LENOIR, HADDAD = "Claire Aubert", "Basile Morin", "Édith Lenoir", "Karim Haddad"
+AUBERT = "Claire Aubert"
+MORIN = "Basile Morin"
+LENOIR = "Édith Lenoir"
+HADDAD = "Karim Haddad"
 # The day of June, the member, the ballot.
 ANSWERS = (
     (3, 1, (AUBERT, MORIN, LENOIR)),

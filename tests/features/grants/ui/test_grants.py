@@ -81,7 +81,8 @@ def prepared(window: MainWindow, hands: SimulatedUser, target: Path) -> tuple[Gr
 def test_a_grant_is_followed_from_its_request_to_its_final_account(
     opened: MainWindow, hands: SimulatedUser, home: Path
 ) -> None:
-    view, year = grants(opened), opened.context.today().year - 2
+    view = grants(opened)
+    year = opened.context.today().year - 2
     hands.click(view.create_button)
     fill(opened, hands, funder="Feder", action="Cyber", asked="24000", year_from=str(year))
     assert (view.title.whole_text(), view.pill.text) == (f"Cyber {year}", "Demande à terminer")

@@ -73,7 +73,8 @@ def test_alt_and_an_arrow_read_the_next_one_from_anywhere(composer: MailComposer
 def test_space_leaves_somebody_out_and_one_click_puts_him_back(
     composer: MailComposerPage, hands: SimulatedUser
 ) -> None:
-    first, count = names(composer)[0], len(names(composer))
+    first = names(composer)[0]
+    count = len(names(composer))
     hands.press("Space")
     assert first not in names(composer)
     assert f"{count - 1}" in composer.list.chips.chip("all").text()
@@ -215,7 +216,8 @@ def test_the_message_beside_stays_at_what_is_being_changed(hands: SimulatedUser,
     qtbot.addWidget(view)
     view.resize(420, 300)
     view.show()
-    reader, lines = Addressee(party_id=1, name="Alizé", email="a@alize.fr"), tuple(map(str, range(60)))
+    reader = Addressee(party_id=1, name="Alizé", email="a@alize.fr")
+    lines = tuple(map(str, range(60)))
     view.show_letter(Letter(subject="Adresse", parts=(LetterParagraphs(paragraphs=lines),)), reader)
     hands.wait()
     assert view.verticalScrollBar().value() == 0
@@ -331,7 +333,8 @@ def test_a_free_letter_is_kept_as_a_model_by_its_subject(opened: MainWindow, han
 
 
 def test_a_new_model_takes_the_place_of_no_other(opened: MainWindow, hands: SimulatedUser) -> None:
-    app, composer = opened.context.opened, write_to(opened, hands, 2)
+    app = opened.context.opened
+    composer = write_to(opened, hands, 2)
     theirs = SetTemplate(name=f"{CUSTOM_TEMPLATE_PREFIX}Vœux", subject="Vœux", body="Le texte d’une collègue.")
     app.association.set_template(theirs)
     composer.editing.open()
@@ -456,7 +459,8 @@ def test_names_are_added_one_after_the_other_or_everybody_at_once(opened: MainWi
 
 
 def test_a_colleagues_change_of_the_model_is_told_while_one_types(opened: MainWindow, hands: SimulatedUser) -> None:
-    app, composer = opened.context.opened, write_to(opened, hands, 2)
+    app = opened.context.opened
+    composer = write_to(opened, hands, 2)
     composer.editing.open()
     hands.wait(200)
     editor = composer.editing.editor
@@ -475,7 +479,8 @@ def test_a_colleagues_change_of_the_model_is_told_while_one_types(opened: MainWi
 def test_a_letter_goes_to_the_contact_by_whose_name_the_member_was_found_and_so_does_its_copy(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
-    composer, app = write_to(opened, hands, 2), opened.context.opened
+    composer = write_to(opened, hands, 2)
+    app = opened.context.opened
     firm = app.overview.rows()[9]
     contact = NewContact(civility="Madame", first_name="Zoé", last_name="Wyzynski", email="zw@example.org")
     app.members.add_contact(AddContact(organisation_id=firm.id, contact=contact))
@@ -502,7 +507,8 @@ def test_a_letter_goes_to_the_contact_by_whose_name_the_member_was_found_and_so_
 def test_a_message_to_one_member_also_goes_to_a_second_contact_and_to_a_typed_address(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
-    composer, app = write_to(opened, hands, 1), opened.context.opened
+    composer = write_to(opened, hands, 1)
+    app = opened.context.opened
     ((firm_id, usual),) = composer.recipients.all.items()
     contact = NewContact(civility="Madame", first_name="Zoé", last_name="Wyzynski", email="zw@example.org")
     app.members.add_contact(AddContact(organisation_id=firm_id, contact=contact))
@@ -589,7 +595,8 @@ def test_attachments_too_heavy_for_microsoft_block_sending(
 
 
 def test_letters_without_a_street_are_named_in_the_checks(composer: MailComposerPage, hands: SimulatedUser) -> None:
-    check, text = composer.options.streets_check, composer.correspondence
+    check = composer.options.streets_check
+    text = composer.correspondence
     assert check.isHidden()
     addresses = {
         "Anne": ("Anne ROUX", "79000 NIORT"),
@@ -608,7 +615,8 @@ def test_letters_without_a_street_are_named_in_the_checks(composer: MailComposer
 
 
 def test_checks_of_letters_do_not_mention_email_addresses(composer: MailComposerPage) -> None:
-    options, group = composer.options, composer.correspondence.addressees[:1]
+    options = composer.options
+    group = composer.correspondence.addressees[:1]
     for emails, envelopes in (([group], []), ([], [group])):
         options.show_deliveries(emails, envelopes)
         texts = [label.text() for label in options.duplicates_check.findChildren(QLabel)]

@@ -24,7 +24,9 @@ class Office:
     """A window without an account, and two members who read e-mails."""
 
     def __init__(self, window: MainWindow, hands: SimulatedUser, folder: Path) -> None:
-        self.window, self.hands, self.folder = window, hands, folder
+        self.window = window
+        self.hands = hands
+        self.folder = folder
         app = window.context.opened
         everybody = app.member_letters.build_letters([row.id for row in app.overview.rows()]).addressees
         self.one, self.other = [

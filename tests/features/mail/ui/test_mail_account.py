@@ -210,7 +210,8 @@ def test_an_office_signs_in_with_microsoft_and_again_once_that_is_revoked(
         assert microsoft.readers == [USER]
 
         microsoft.revoke()
-        app, notice = get_app(opened), opened.overlay.notice
+        app = get_app(opened)
+        notice = opened.overlay.notice
         mailing = write_to(app, EMAIL)
         until(opened, lambda: "Reconnectez-vous" in notice.text.text(), qtbot)
         assert set(states(app.outbox.messages(mailing)).values()) == {"waiting"}
@@ -271,7 +272,8 @@ def test_being_offline_blames_no_setting_and_keeps_the_steps(
 def test_e_mails_held_by_a_limit_are_explained_and_can_be_tried_at_once(
     opened: MainWindow, hands: SimulatedUser, serve: Serve, count: int
 ) -> None:
-    driver, reply = MailPageDriver(opened, hands), "550 5.4.5 Daily user sending limit exceeded."
+    driver = MailPageDriver(opened, hands)
+    reply = "550 5.4.5 Daily user sending limit exceeded."
     server = serve(rcpt_replies={email: reply for _id, _name, email in members(driver.app, count)})
     save_mail_account(driver.app.mail_accounts, account(server), PASSWORD)
     mailing = write_to(driver.app, *[EMAIL] * count)
@@ -295,7 +297,8 @@ def test_e_mails_held_by_a_limit_are_explained_and_can_be_tried_at_once(
 
 
 def test_what_waits_leaves_once_there_is_an_address(opened: MainWindow, hands: SimulatedUser, serve: Serve) -> None:
-    server, app = serve(), get_app(opened)
+    server = serve()
+    app = get_app(opened)
     mailing = write_to(app, EMAIL, EMAIL)
     driver = MailPageDriver(opened, hands)
     page = driver.open()
@@ -335,7 +338,9 @@ def test_a_suspended_mailing_stays_until_it_is_told_to_go_on(
 def test_what_was_leaving_when_the_program_was_closed_goes_on_and_it_is_said_once_it_does(
     opened: MainWindow, hands: SimulatedUser, serve: Serve
 ) -> None:
-    server, app, notice = serve(), get_app(opened), opened.overlay.notice
+    server = serve()
+    app = get_app(opened)
+    notice = opened.overlay.notice
     write_to(app, EMAIL, EMAIL)
     hands.wait()
     notice.dismiss()
@@ -352,7 +357,10 @@ def test_what_was_leaving_when_the_program_was_closed_goes_on_and_it_is_said_onc
 def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_left(
     opened: MainWindow, hands: SimulatedUser, serve: Serve, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    server, app, notice, box = serve(), get_app(opened), opened.overlay.notice, FakeMailbox()
+    server = serve()
+    app = get_app(opened)
+    notice = opened.overlay.notice
+    box = FakeMailbox()
     save_mail_account(get_app(opened).mail_accounts, account(server), PASSWORD)
     with mailbox_server(box) as mailbox:
         monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
@@ -386,7 +394,9 @@ def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_l
 def test_a_password_that_nothing_keeps_is_asked_for_on_any_page_where_something_waits(
     opened: MainWindow, hands: SimulatedUser, serve: Serve, qtbot: QtBot
 ) -> None:
-    server, app, notice = serve(), get_app(opened), opened.overlay.notice
+    server = serve()
+    app = get_app(opened)
+    notice = opened.overlay.notice
     save_mail_account(get_app(opened).mail_accounts, account(server), "")
     mailing = write_to(app, EMAIL)
     until(opened, lambda: f"mot de passe de {USER}" in notice.text.text(), qtbot)
@@ -407,7 +417,8 @@ def test_a_password_that_nothing_keeps_is_asked_for_on_any_page_where_something_
 def test_a_colleagues_account_only_needs_its_password_and_a_stored_one_is_not_offered(
     opened: MainWindow, hands: SimulatedUser, serve: Serve
 ) -> None:
-    server, app = serve(), get_app(opened)
+    server = serve()
+    app = get_app(opened)
     save_mail_account(app.mail_accounts, account(server), PASSWORD)
     opened.settings.mail.clear()  # as on another computer
     dialog = open_account_dialog(opened, hands)

@@ -554,7 +554,8 @@ def test_one_letter_is_taken_out_and_the_export_says_so(driver: MailPageDriver, 
 
 
 def test_each_mailing_is_suspended_and_resumed_from_its_own_menu(driver: MailPageDriver) -> None:
-    first, _second = write_to(driver.app, EMAIL), write_to(driver.app, EMAIL, title="Vœux")
+    first = write_to(driver.app, EMAIL)
+    _second = write_to(driver.app, EMAIL, title="Vœux")
     page = driver.open()
     for text, paused in (("Suspendre", [first]), ("Reprendre", [])):
         menu = PlainMenu(page)

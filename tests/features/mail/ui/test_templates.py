@@ -86,13 +86,12 @@ def test_a_text_that_is_wrong_or_silent_on_what_it_must_say_is_not_recorded(
 
 def test_who_gets_no_page_is_shown_the_words_of_the_e_mail(opened: MainWindow, hands: SimulatedUser) -> None:
     """She changed the passage for paper, and the e-mails stayed as they were."""
-    editor, composer = editor_of(opened, hands, "invitation"), get_composer(opened)
+    editor = editor_of(opened, hands, "invitation")
+    composer = get_composer(opened)
     hands.wait(300)
     assert composer.message.mail.isVisible()
-    typed, shown = (
-        " ".join(widget.toPlainText() for widget in editor.body_editor.editors()),
-        composer.message.mail.text.toPlainText(),
-    )
+    typed = " ".join(widget.toPlainText() for widget in editor.body_editor.editors())
+    shown = composer.message.mail.text.toPlainText()
     assert ["répond" in content for content in (typed, shown)] == [True, True]
 
 
@@ -218,7 +217,8 @@ def test_a_field_that_is_clicked_twice_is_inserted_once_and_bold_has_a_button(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
     editor = editor_of(opened, hands, "welcome")
-    before, fields = editor.body_editor.template(), editor.fields
+    before = editor.body_editor.template()
+    fields = editor.fields
     hands.double_click(fields.viewport(), fields.visualRect(fields.model().index(1, 0)).center())
     assert editor.body_editor.template().count("{{") == before.count("{{") + 1
     hands.click(editor.bold)

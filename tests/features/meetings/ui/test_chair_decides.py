@@ -72,7 +72,8 @@ def test_other_ways_of_voting_wait_behind_one_link(assembly: Held) -> None:
 
 def test_a_scanned_card_writes_nothing_but_the_arrival(assembly: Held, hands: SimulatedUser) -> None:
     open_on_a_vote(assembly)
-    app, late = assembly.app, assembly.people["Abeille"]
+    app = assembly.app
+    late = assembly.people["Abeille"]
     last = app.history(limit=1)[0].id
     number = assembly.page.finder.elector(late).number
     hands.type(build_card_code(app.association.detail().card_key, number, date(2027, 12, 31)))

@@ -385,7 +385,8 @@ def test_no_word_is_cut_and_everything_has_a_name(held: Held, size: tuple[int, i
 
 def test_a_president_who_is_away_is_not_proposed_for_the_chair(held: Held) -> None:
     """The minutes said that somebody presided who was not there."""
-    chair, president = held.page.opening.chair.field, held.page.live.detail.president_id  # type: ignore[union-attr]
+    chair = held.page.opening.chair.field  # type: ignore[union-attr]
+    president = held.page.live.detail.president_id  # type: ignore[union-attr]
     assert president is not None
     assert not chair.text()
     held.app.live_meeting.check_in(MeetingCheckIn(meeting_id=held.meeting, party_id=president))

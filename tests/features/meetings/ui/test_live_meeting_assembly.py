@@ -50,7 +50,8 @@ def begin(held: Held, *names: str) -> None:
 
 def test_a_card_scanned_beside_the_arrivals_is_an_arrival(assembly: Held) -> None:
     """Coming back to a sitting left the cursor on « Quitter la séance »: twelve members were not counted."""
-    page, arrival = assembly.page, assembly.page.presence.check_in.arrival.field
+    page = assembly.page
+    arrival = assembly.page.presence.check_in.arrival.field
     page.header.leave.setFocus()
     page.show_record(assembly.meeting)
     assembly.settle()

@@ -46,7 +46,8 @@ def test_a_round_counted_in_two_windows_keeps_every_number(held: Held) -> None: 
     held.settle()
     held.page.setFocus()
     held.key(Qt.Key.Key_Return)
-    view, (first, second) = held.page.election, held.page.election.candidates.fields
+    view = held.page.election
+    first, second = held.page.election.candidates.fields
     held.type("17")
     view._autosave_timer.timeout.emit()
     held.settle()

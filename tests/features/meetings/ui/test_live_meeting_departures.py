@@ -25,7 +25,8 @@ def leave(held: Held, minute: int, party_id: int, holder_id: int | None = None) 
 def replaced_after(held: Held, *votes: int, latecomers: int = 1, method: VoteProcedure | None = None) -> VotingSample:  # noqa: F811
     """Twelve sit, and their votes are counted; then one of them leaves at 15:05, and others come a minute later."""
     open_sitting(held, 12)
-    people, voting = list(held.people.values()), held.app.voting
+    people = list(held.people.values())
+    voting = held.app.voting
     room = VotingSample(
         app=held.app, meeting=held.meeting, people=held.people, resolution=voting.resolutions(held.meeting)[0].id
     )
@@ -42,7 +43,8 @@ def replaced_after(held: Held, *votes: int, latecomers: int = 1, method: VotePro
 @pytest.mark.parametrize("how", ["by name", "ticked", "nobody ticks", "hands"])
 def test_who_voted_and_left_stays_in_the_count(held: Held, how: str) -> None:  # noqa: F811
     open_sitting(held)
-    voting, people = held.app.voting, list(held.people.values())[:17]
+    voting = held.app.voting
+    people = list(held.people.values())[:17]
     room = VotingSample(
         app=held.app, meeting=held.meeting, people=held.people, resolution=voting.resolutions(held.meeting)[0].id
     )
@@ -111,7 +113,8 @@ def test_a_latecomer_does_not_stand_in_for_a_voter_who_left(held: Held, latecome
 
 
 def test_a_recusal_recorded_afterwards_does_not_move_the_end_of_a_vote(held: Held) -> None:  # noqa: F811
-    room, voting = replaced_after(held, 7, 4), held.app.voting
+    room = replaced_after(held, 7, 4)
+    voting = held.app.voting
     voting.recuse(room.resolution, list(held.people.values())[3])
     voting.proclaim(room.resolution)
     assert voting.resolutions(held.meeting)[0].closed_at < at(15, 5)
@@ -127,7 +130,8 @@ def test_a_count_that_is_corrected_does_not_move_the_end_of_a_vote(held: Held, f
 
 
 def test_a_latecomer_who_is_ticked_at_the_box_has_voted(held: Held) -> None:  # noqa: F811
-    room, voters = replaced_after(held, 7, 4, method=VoteProcedure.SECRET), list(held.people.values())
+    room = replaced_after(held, 7, 4, method=VoteProcedure.SECRET)
+    voters = list(held.people.values())
     held.app.voting.mark_voted(MarkVoted(resolution_id=room.resolution, party_ids=(*voters[:11], voters[12])))
     room.vote(8, 4)
     assert held.app.voting.proclaim(room.resolution).votes_present == 12
@@ -135,7 +139,8 @@ def test_a_latecomer_who_is_ticked_at_the_box_has_voted(held: Held) -> None:  # 
 
 def test_the_window_follows_arrivals_behind_a_vote_that_had_ended(held: Held, qtbot: QtBot) -> None:  # noqa: F811
     open_sitting(held, 12)
-    people, voting = list(held.people.values()), held.app.voting
+    people = list(held.people.values())
+    voting = held.app.voting
     room = VotingSample(
         app=held.app, meeting=held.meeting, people=held.people, resolution=voting.resolutions(held.meeting)[0].id
     )

@@ -11,11 +11,9 @@ from secretariat.features.meetings.voting.rules.enums import BallotChoice
 from secretariat.ui.widgets.azerty_digit_input import FRENCH_TOP_ROW, VoteCountField, get_key_digit
 from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
 
-NONE, SHIFT, PAD = (
-    Qt.KeyboardModifier.NoModifier,
-    Qt.KeyboardModifier.ShiftModifier,
-    Qt.KeyboardModifier.KeypadModifier,
-)
+NONE = Qt.KeyboardModifier.NoModifier
+SHIFT = Qt.KeyboardModifier.ShiftModifier
+PAD = Qt.KeyboardModifier.KeypadModifier
 
 
 def press(text: str, *, scan: int = 0, virtual: int = 0, modifiers: Qt.KeyboardModifier = NONE) -> QKeyEvent:

@@ -31,7 +31,8 @@ def submit(held: Held, **values: object) -> None:  # noqa: F811
 
 def test_a_text_is_amended_without_leaving_the_sitting_until_its_vote_opens(held: Held) -> None:  # noqa: F811
     open_sitting(held)
-    first, voting = held.app.voting.resolutions(held.meeting)[0], held.app.voting
+    first = held.app.voting.resolutions(held.meeting)[0]
+    voting = held.app.voting
     voting.amend(first.id, "Le salon reçoit 10 000 €.")
     held.settle()
     held.page.vote.card.amend.click()
@@ -54,7 +55,8 @@ def test_a_text_is_amended_without_leaving_the_sitting_until_its_vote_opens(held
 
 
 def test_where_the_statutes_elect_the_eldest_a_tie_asks_for_ages_and_not_for_a_lot(held: Held) -> None:  # noqa: F811
-    voting, view = held.app.voting, held.page.election
+    voting = held.app.voting
+    view = held.page.election
     body = held.app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU, seats=1))
     election = voting.save_election(
         SaveElection(
@@ -93,7 +95,8 @@ def test_where_the_statutes_elect_the_eldest_a_tie_asks_for_ages_and_not_for_a_l
 
 def test_the_door_says_on_which_points_somebody_has_voted(held: Held) -> None:  # noqa: F811
     open_sitting(held)
-    live, votes = held.page.live, [point for point in held.page.points if point.poll]
+    live = held.page.live
+    votes = [point for point in held.page.points if point.poll]
     assert live is not None
     live.advance_polls = {1: {votes[0].poll}, 2: {point.poll for point in votes}}
     assert (

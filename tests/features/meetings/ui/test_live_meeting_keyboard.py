@@ -17,7 +17,9 @@ __all__ = ["home", "window"]
 
 
 def test_an_assembly_is_held_from_the_keyboard_alone(typist: Typist) -> None:
-    who, app, meeting = typist, typist.app, typist.sample.meeting_id
+    who = typist
+    app = typist.app
+    meeting = typist.sample.meeting_id
     # Arrivals: letters and Enter; the last one by video.
     who.enter("abei", "tram", "perd")
     who.type("doy")

@@ -92,7 +92,8 @@ def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(held: Held
             meeting_kind=MeetingKind.BOARD, name="tie_break", value=None, effective_on=date(2021, 1, 1), is_silent=True
         )
     )
-    election, view = tie(held, hands), held.page.election
+    election = tie(held, hands)
+    view = held.page.election
     held.page.resize(*SMALL)
     hands.wait()
     assert (read_result_strip(held.page)[2], view.main.isEnabled(), view.lot.isVisible()) == (

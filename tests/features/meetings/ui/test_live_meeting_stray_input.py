@@ -27,7 +27,8 @@ NAMES = ("perrier", "carpentier", "arno", "brun", "noel", "roux", "simon", "dupo
 
 def sit(held: Held, hands: SimulatedUser, method: VoteProcedure | None = None) -> int:
     """Open the sitting without Abeille, who bears all the names; the resolution that is shown."""
-    app, late = held.app, held.app.members.member(held.people["Abeille"])
+    app = held.app
+    late = held.app.members.member(held.people["Abeille"])
     app.members.edit_member(EditMember(party_id=late.id, version=late.version, name=" ".join(NAMES)))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=held.meeting, title="Quitus", ballot=Ballot.OPEN))
     app.voting.create_resolutions_from_agenda(held.meeting)
@@ -60,7 +61,9 @@ def test_a_name_or_a_card_is_an_arrival_and_leaves_the_vote_as_it_was(
     method: VoteProcedure | None,
     keys: tuple[str, ...],
 ) -> None:
-    page, resolution, late = assembly.page, sit(assembly, hands, method), assembly.people["Abeille"]
+    page = assembly.page
+    resolution = sit(assembly, hands, method)
+    late = assembly.people["Abeille"]
     hands.press(*keys)
 
     def vote() -> object:
@@ -97,7 +100,8 @@ def test_keys_that_follow_one_another_quickly_are_still_keys(assembly: Held, han
 
 @pytest.mark.parametrize("way", ["scanned", "scanned after a slip", "typed"])
 def test_the_card_of_a_contact_names_its_bearer(assembly: Held, hands: SimulatedUser, way: str) -> None:
-    app, member = assembly.app, assembly.people["Abeille"]
+    app = assembly.app
+    member = assembly.people["Abeille"]
     app.members.add_contact(
         AddContact(organisation_id=member, contact=NewContact(first_name="Paul", last_name="Martin"))
     )
@@ -116,7 +120,8 @@ def test_the_card_of_a_contact_names_its_bearer(assembly: Held, hands: Simulated
 @pytest.mark.parametrize("way", ["next point", "leaving", "closing", "the program ends"])
 def test_a_note_without_its_entree_is_not_lost(assembly: Held, hands: SimulatedUser, way: str) -> None:
     sit(assembly, hands)
-    page, item = assembly.page, assembly.page.current_point().item_id
+    page = assembly.page
+    item = assembly.page.current_point().item_id
     page.context.ask = lambda *_question, **_options: True
     page.new_record()
     hands.type("Dit")
@@ -132,7 +137,8 @@ def test_a_note_without_its_entree_is_not_lost(assembly: Held, hands: SimulatedU
 
 
 def test_who_leaves_with_a_proxy_in_hand_is_told_so(assembly: Held, hands: SimulatedUser) -> None:
-    giver, holder = assembly.people["Abeille"], assembly.people["Tramontane"]
+    giver = assembly.people["Abeille"]
+    holder = assembly.people["Tramontane"]
     check_in_members(assembly, "Abeille")
     sit(assembly, hands)
     assembly.page.meeting_actions.check_out(giver, holder)
@@ -147,7 +153,8 @@ def test_who_leaves_with_a_proxy_in_hand_is_told_so(assembly: Held, hands: Simul
 def test_hands_that_were_counted_are_no_secret_ballots(
     assembly: Held, hands: SimulatedUser, is_requested: bool
 ) -> None:
-    resolution, actions = sit(assembly, hands), assembly.page.meeting_actions
+    resolution = sit(assembly, hands)
+    actions = assembly.page.meeting_actions
     hands.type("p2c1")
     actions.request_secret_ballot(3) if is_requested else actions.set_method(resolution, VoteProcedure.SECRET)
     hands.wait(GAP_MS)
@@ -160,7 +167,9 @@ def test_hands_that_were_counted_are_no_secret_ballots(
 def test_counting_goes_on_around_a_scanned_card(
     assembly: Held, hands: SimulatedUser, method: VoteProcedure | None
 ) -> None:
-    page, resolution, late = assembly.page, sit(assembly, hands, method), assembly.people["Abeille"]
+    page = assembly.page
+    resolution = sit(assembly, hands, method)
+    late = assembly.people["Abeille"]
     hands.press("Return")
     hands.type("c" if method else "c1c")
     called = page.vote.voters.list.current_id()
@@ -189,7 +198,8 @@ def test_a_count_that_is_typed_while_the_vote_opens_is_that_count(assembly: Held
 
 def test_a_card_that_is_scanned_into_a_note_arrives_and_the_note_goes_on(assembly: Held, hands: SimulatedUser) -> None:
     sit(assembly, hands)
-    page, late = assembly.page, assembly.people["Abeille"]
+    page = assembly.page
+    late = assembly.people["Abeille"]
     page.new_record()
     for typed in ("Il " + code(assembly, page.finder.elector(late).number), "dit"):
         hands.type(typed)
@@ -202,7 +212,8 @@ def test_no_field_of_a_sitting_keeps_a_card_that_is_scanned_into_it(
     assembly: Held, hands: SimulatedUser, location: str
 ) -> None:
     """Nor does it lose what stood there, selected or not."""
-    page, late = assembly.page, assembly.people["Abeille"]
+    page = assembly.page
+    late = assembly.people["Abeille"]
     page.activateWindow()
     if location != "opening":
         sit(assembly, hands)
@@ -236,7 +247,8 @@ def test_no_field_of_a_sitting_keeps_a_card_that_is_scanned_into_it(
 
 
 def test_entree_takes_neither_of_two_who_bear_one_name(assembly: Held, hands: SimulatedUser) -> None:
-    app, page = assembly.app, assembly.page
+    app = assembly.app
+    page = assembly.page
     one, other = (app.members.member(assembly.people[name]) for name in ("Abeille", "Tramontane"))
     for namesake in (one, other):
         app.members.edit_member(EditMember(party_id=namesake.id, version=namesake.version, name="Martin Conseil"))
@@ -260,9 +272,11 @@ def test_entree_takes_neither_of_two_who_bear_one_name(assembly: Held, hands: Si
 def test_who_comes_to_the_box_again_is_told_and_stays_ticked(
     assembly: Held, hands: SimulatedUser, by_card: bool
 ) -> None:
-    page, resolution = assembly.page, sit(assembly, hands, VoteProcedure.SECRET)
+    page = assembly.page
+    resolution = sit(assembly, hands, VoteProcedure.SECRET)
     hands.press("Return")
-    picker, voter = page.vote.voters.picker, page.finder.elector(assembly.people["Tramontane"])
+    picker = page.vote.voters.picker
+    voter = page.finder.elector(assembly.people["Tramontane"])
     for _twice in range(2):
         picker.field.setFocus()
         hands.type(code(assembly, voter.number) if by_card else "tram")
@@ -298,7 +312,8 @@ def test_a_deposit_slip_after_the_answers_of_a_roll_call_takes_none_of_them_back
 @pytest.mark.parametrize("where", ["a choice", "the screen of the room"])
 def test_a_card_arrives_from_what_is_no_field_either(assembly: Held, hands: SimulatedUser, where: str) -> None:
     sit(assembly, hands)
-    page, late = assembly.page, assembly.people["Abeille"]
+    page = assembly.page
+    late = assembly.people["Abeille"]
     page.meeting_actions.begin_resolution()
     hands.wait()
     choices = [widget for widget in page.findChildren(QComboBox) if widget.isVisible() and widget.isEnabled()]
@@ -344,7 +359,8 @@ def test_the_count_goes_on_in_its_box_after_a_name(assembly: Held, hands: Simula
 
 
 def test_each_roll_call_begins_with_its_first_voter(assembly: Held, hands: SimulatedUser) -> None:
-    app, page = assembly.app, assembly.page
+    app = assembly.app
+    page = assembly.page
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=assembly.meeting, title="Budget", ballot=Ballot.OPEN))
     sit(assembly, hands, VoteProcedure.ROLL_CALL)
     second = app.voting.resolutions(assembly.meeting)[1].id
@@ -361,7 +377,8 @@ def test_each_roll_call_begins_with_its_first_voter(assembly: Held, hands: Simul
 
 def test_a_list_of_choices_that_is_open_keeps_its_choice_under_a_scan(assembly: Held, hands: SimulatedUser) -> None:
     sit(assembly, hands)
-    page, late = assembly.page, assembly.people["Abeille"]
+    page = assembly.page
+    late = assembly.people["Abeille"]
     page.meeting_actions.begin_resolution()
     hands.wait()
     shown = (widget for widget in page.findChildren(QComboBox) if widget.isVisible())

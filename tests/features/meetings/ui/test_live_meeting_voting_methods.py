@@ -58,7 +58,8 @@ def test_m_and_a_digit_choose_the_way_and_counted_votes_are_asked_about(held: He
 
 
 def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: SimulatedUser) -> None:
-    election, page = elect(held, hands, 2, "Basile", "Clémence", "Damien", "Léa"), held.page
+    election = elect(held, hands, 2, "Basile", "Clémence", "Damien", "Léa")
+    page = held.page
     choose_voting_method(hands, 2)
     hands.press("Return")
     hands.wait()
@@ -104,7 +105,8 @@ def test_a_seat_for_which_nobody_is_approved_is_left_vacant(held: Held, hands: S
 
 
 def test_a_whole_list_takes_one_vote_unless_a_member_asks(held: Held, hands: SimulatedUser) -> None:
-    election, page = elect(held, hands, 3, "Basile", "Clémence", "Damien"), held.page
+    election = elect(held, hands, 3, "Basile", "Clémence", "Damien")
+    page = held.page
     assert page.election.slate_button.isVisible()
     choose_voting_method(hands, 3)
     assert [point.key for point in page.points].count(f"election:{election}") == 1
@@ -126,7 +128,9 @@ def test_the_first_election_of_an_association_makes_its_body(
     assembly: Held, hands: SimulatedUser, is_by_enter: bool
 ) -> None:
     """MEETINGS-09; and MEETINGS-19: an item under a secret ballot gives a secret election."""
-    app, page, title = assembly.app, assembly.page, "Élection du conseil"
+    app = assembly.app
+    page = assembly.page
+    title = "Élection du conseil"
     assert not [committee for committee in app.committees.committees() if committee.kind is CommitteeKind.BOARD]
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=assembly.meeting, title=title, ballot=Ballot.SECRET))
     check_in_members(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
@@ -163,7 +167,8 @@ def test_the_first_election_of_an_association_makes_its_body(
 
 def test_an_answer_older_than_what_is_being_recorded_takes_no_figure_away(held: Held, hands: SimulatedUser) -> None:
     """On a slow computer figures were lost, and others proclaimed than those shown."""
-    page, election = held.page, elect(held, hands, 1, "Basile", "Clémence")
+    page = held.page
+    election = elect(held, hands, 1, "Basile", "Clémence")
 
     def overtake(keep: Callable[[], None]) -> None:
         with ThreadPoolExecutor(1) as executor:
@@ -227,7 +232,8 @@ def test_counts_typed_stay_when_an_older_reading_arrives_while_they_are_recorded
     held: Held, hands: SimulatedUser
 ) -> None:
     """A secretary's trial on a slow computer: three of fourteen figures were lost, and 12 proclaimed for 13 shown."""
-    election, page = elect(held, hands, 1, "Basile", "Clémence"), held.page
+    election = elect(held, hands, 1, "Basile", "Clémence")
+    page = held.page
     choose_voting_method(hands, 2)
     hands.press("Return")
     hands.wait()

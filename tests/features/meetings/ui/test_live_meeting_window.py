@@ -95,7 +95,8 @@ def test_a_sitting_without_a_quorum_leads_to_a_second_convocation_with_the_same_
     dialog.call.click()
     settle(window)
     second = next(row for row in app.meetings.meetings() if row.id != sample.meeting_id)
-    detail, first = app.meetings.detail(second.id), app.meetings.detail(sample.meeting_id)
+    detail = app.meetings.detail(second.id)
+    first = app.meetings.detail(sample.meeting_id)
     assert (detail.rank, detail.first_meeting_id, detail.held_on) == (2, first.id, date(2027, 7, 3))
     assert [item.title for item in detail.agenda] == [item.title for item in first.agenda]
     assert [row.title for row in app.voting.resolutions(second.id)] == [

@@ -152,7 +152,8 @@ def test_a_held_assembly_shows_the_quorum_of_its_opening(
     page: MeetingsPage, app: Application, clock: FixedClock, sample: MeetingSample, settle: Settle
 ) -> None:
     """It added those who came after others had left: a quorum that never was."""
-    meeting, evening = sample.meeting_id, datetime(2027, 6, 17, 18, tzinfo=NOON.tzinfo)
+    meeting = sample.meeting_id
+    evening = datetime(2027, 6, 17, 18, tzinfo=NOON.tzinfo)
     clock.instant = evening
     for name in ("Abeille", "Tramontane"):
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=sample.members[name]))

@@ -33,7 +33,8 @@ from tests.helpers.real_statutes import answer_interview
 from tests.helpers.ui.statutes_interview import open_statutes
 from tests.helpers.ui.windows import settle
 
-AGO, BUREAU = MeetingKind.ORDINARY, MeetingKind.BUREAU
+AGO = MeetingKind.ORDINARY
+BUREAU = MeetingKind.BUREAU
 
 
 @pytest.fixture
@@ -64,7 +65,8 @@ def visible_keys(form: FormWidget) -> list[str]:
 
 
 def test_a_bureau_without_rules_has_no_ceremony_until_the_statutes_set_one(club: MainWindow) -> None:
-    page, app = show_new_meeting(club, BUREAU, 2, starts=time(20), room="Chez Anne"), club.context.opened
+    page = show_new_meeting(club, BUREAU, 2, starts=time(20), room="Chez Anne")
+    app = club.context.opened
     assert [step.key for step in build_meeting_steps(page.view.detail)] == ["prepare", "convene", "minutes"]
     assert not [word for word in ("quorum", "pouvoir", "envoi", "statuts") if word in visible_text(page)]
     assert page.view.detail.gaps == ()
@@ -113,7 +115,8 @@ def test_the_assembly_of_a_club_has_a_plain_agenda_and_election(club: MainWindow
 
 def test_first_statutes_hold_since_always_and_a_change_asks_its_date(club: MainWindow) -> None:
     """AGM-07"""
-    dialog, app = open_statutes(club), club.context.opened
+    dialog = open_statutes(club)
+    app = club.context.opened
     assert not dialog.since.isVisible()
     effects = " ".join(label.text() for label in dialog.effects.findChildren(QLabel) if label.isVisible())
     assert re.findall(r"question\s(\d+)", effects)[-3:] == ["5", "9", "11"]

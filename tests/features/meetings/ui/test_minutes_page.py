@@ -114,7 +114,8 @@ def test_pasted_text_is_saved_reopened_and_exported_as_written(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     """AGM-11."""
-    pasted, target = QMimeData(), tmp_path / "pv.docx"
+    pasted = QMimeData()
+    target = tmp_path / "pv.docx"
     pasted.setHtml(
         '<p>Une <i>nouvelle </i>aide : <a href="https://ville.example/a">voir</a></p>'
         "<ul><li>Formation<ul><li>payée</li></ul></li></ul>"
@@ -391,7 +392,8 @@ def test_without_a_sitting_the_minutes_begin_from_the_agenda_and_are_completed_t
     page.go_to_step("minutes")
     page.activateWindow()
     settle()
-    view, guide = page.minutes, page.minutes.guide
+    view = page.minutes
+    guide = page.minutes.guide
     assert "Le procès-verbal n’est pas commencé." in visible_text(view)
     hands.click(view.begin)
     assert [section.title for section in view.outline.sections] == [

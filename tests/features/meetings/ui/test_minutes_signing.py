@@ -68,7 +68,8 @@ def test_minutes_are_finished_then_approved_if_the_statutes_ask(
 ) -> None:
     """MEETINGS-11."""
     save_complete_minutes(app, meeting)
-    september, october = board(app, date(2027, 9, 14)), board(app, date(2027, 10, 12))
+    september = board(app, date(2027, 9, 14))
+    october = board(app, date(2027, 10, 12))
     clock.instant = at(18, 0).replace(month=9, day=22)
     header, panel = shown(page, settle, meeting)
     assert (header.finish.isVisible(), header.correct.isVisible(), panel.isVisible()) == (True, False, False)

@@ -103,7 +103,8 @@ def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(
         return home
 
     monkeypatch.setattr(composer_page, "ask_folder", choose_folder)
-    app, user = club.context.opened, CountingUser(hands)
+    app = club.context.opened
+    user = CountingUser(hands)
     user.click("Réunions")
     user.click("Nouveau compte rendu")
     user.click(get_view(club).name_members)
@@ -135,10 +136,12 @@ def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(
 
 
 def test_pasted_notes_give_topics_and_can_be_finished_then_corrected(club: MainWindow, hands: SimulatedUser) -> None:
-    app, user = club.context.opened, CountingUser(hands)
+    app = club.context.opened
+    user = CountingUser(hands)
     club.go_to(NewShortMinutesRoute())
     hands.wait(100)
-    view, notes = get_view(club), QMimeData()
+    view = get_view(club)
+    notes = QMimeData()
     notes.setText("1. Concert\nDeux choix :\n1. piano\n2. orgue\nDécision : le piano.\n2. Comptes\nRien.")
     view.text.insertFromMimeData(notes)
     user.click(view.todo)

@@ -61,10 +61,8 @@ def asked(dialog: StatutesDialog) -> str:
 @pytest.mark.parametrize("name", ["S-02", "S-03", "S-08"])  # the others take the same way: test_statute_defaults.py
 def test_real_statutes_are_entered_through_the_interview(new: MainWindow, name: str) -> None:
     answer_interview(new, TEXTS[name])
-    app, meant = (
-        new.context.opened,
-        [rule for answer in parse_answers(TEXTS[name]) for rule in answer.iter_rule_commands()],
-    )
+    app = new.context.opened
+    meant = [rule for answer in parse_answers(TEXTS[name]) for rule in answer.iter_rule_commands()]
     assert app.statutes.interview().unanswered_keys() == []
     for kind in (*ASSEMBLIES, MeetingKind.BOARD):
         assert app.association.statutes(kind, SINCE) == resolve_statutes(meant, kind, SINCE)
@@ -81,7 +79,8 @@ def test_the_note_counts_its_own_table() -> None:
 def test_the_interview_is_answered_by_keys_and_resumed_from_the_first_page(
     new: MainWindow, hands: SimulatedUser
 ) -> None:
-    app, dialog = new.context.opened, open_statutes(new)
+    app = new.context.opened
+    dialog = open_statutes(new)
     dialog._double_press_timer.setInterval(60_000)  # however slow the computer: it ends when the test says so
     hands.press("Down", "Return")
     hands.wait()
@@ -111,7 +110,8 @@ def test_the_interview_is_answered_by_keys_and_resumed_from_the_first_page(
 
 
 def test_what_was_chosen_is_kept_when_the_interview_is_left_and_what_was_proposed_is_not(new: MainWindow) -> None:
-    app, dialog = new.context.opened, open_statutes(new)
+    app = new.context.opened
+    dialog = open_statutes(new)
     dialog.select_question("cap")
     assert dialog.card is not None
     dialog.card.sentences["cap"].blanks["count"].setCurrentIndex(4)  # type: ignore[union-attr]

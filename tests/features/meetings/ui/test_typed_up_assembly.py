@@ -103,9 +103,11 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     def wait() -> None:
         settle(club)
 
-    app, page = club.context.opened, create_past_assembly(club)
+    app = club.context.opened
+    page = create_past_assembly(club)
     tick_attendance(page, wait)
-    view, meeting = page.minutes, page.view.detail
+    view = page.minutes
+    meeting = page.view.detail
     assert meeting is not None
     assert editor_text(view).count("Cliquez pour saisir le résultat") == len(meeting.agenda)
     name_officers(view, wait, "Anne Allain", "")
@@ -206,8 +208,10 @@ def test_without_an_agenda_facts_are_added_under_the_typed_headings(club: MainWi
         next(suggestion for suggestion in view.missing.additions.suggestions if suggestion.text == addition).take()
         wait()
 
-    app, page = club.context.opened, create_past_assembly(club, title="Assemblée générale constitutive")
-    view, meeting = page.minutes, page.view.detail
+    app = club.context.opened
+    page = create_past_assembly(club, title="Assemblée générale constitutive")
+    view = page.minutes
+    meeting = page.view.detail
     assert meeting is not None
     tick_attendance(page, wait)
     for item in meeting.agenda:

@@ -49,7 +49,8 @@ from tests.helpers.ui.windows import home, settle
 __all__ = ["home"]
 
 PARIS = ZoneInfo("Europe/Paris")
-ARRIVALS, BY_VIDEO = 120, 10
+ARRIVALS = 120
+BY_VIDEO = 10
 CONTROL = Qt.KeyboardModifier.ControlModifier
 
 
@@ -130,7 +131,9 @@ class Secretary:
     """Who plays the assembly in the window; what menus offer is asked of the part that they belong to."""
 
     def __init__(self, window: MainWindow, clock: FixedClock, network: AssemblySample) -> None:
-        self.window, self.clock, self.network = window, clock, network
+        self.window = window
+        self.clock = clock
+        self.network = network
         assert window.context.app is not None
         self.app: Application = window.context.app
         self.meeting = 0
@@ -239,7 +242,8 @@ class Secretary:
         self.click(self.page.view.main)
         composer = self.window.current_page()
         assert isinstance(composer, MailComposerPage)
-        table, everybody = composer.list.table, len(self.network.members)
+        table = composer.list.table
+        everybody = len(self.network.members)
         assert len(composer.recipients.selected()) == everybody
         for key in (Qt.Key.Key_Home, *[Qt.Key.Key_Return] * 3, Qt.Key.Key_Down, Qt.Key.Key_Space):
             QTest.keyClick(table, key)
@@ -411,7 +415,8 @@ def secretary(home: Path, qtbot: QtBot) -> Iterator[Secretary]:
 def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     secretary: Secretary, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    who, app = secretary, secretary.app
+    who = secretary
+    app = secretary.app
     who.make_meeting()
     who.write_resolution()
     who.enter_candidates(("Cobalt Conseil", "Cobalt Data", "Cobalt Études"))

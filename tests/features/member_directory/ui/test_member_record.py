@@ -54,7 +54,8 @@ def test_a_call_is_noted_once_with_the_task_that_was_shown(
         hands.type("Rappeler demain")
     assert task_texts(page)[0].endswith(f"rappeler {caller.name}")
     hands.press_twice("Ctrl+Return")
-    ((note,), (task,)) = page.app.notes.notes_of(row.id), page.app.notes.tasks(row.id)
+    (note,) = page.app.notes.notes_of(row.id)
+    (task,) = page.app.notes.tasks(row.id)
     assert (note.kind, note.person, task.due_on) == ("call", caller.name, page.app.today + timedelta(days=1))
     composer = page.inspector.composer
     assert (composer.text.toPlainText(), composer.problem.text(), page.context.drafts.names()) == ("", "", ())
@@ -110,7 +111,8 @@ def test_a_call_is_recorded_by_a_key_struck_before_the_members_are_read(
 
 
 def test_a_draft_stays_with_its_member_and_so_does_a_task_left_out(page: MembersPage, hands: SimulatedUser) -> None:
-    composer, row = page.inspector.composer, page.view.current_row()
+    composer = page.inspector.composer
+    row = page.view.current_row()
     hands.press("Ctrl+J", "Ctrl+Return")
     assert composer.problem.isVisible(), "an empty note says what is lacking"
     hands.type("Relancer")
@@ -130,7 +132,8 @@ def test_a_second_line_enlarges_the_record_and_echap_gives_the_list_back(
     opened.resize(*size)
     hands.wait()
     hands.press("Ctrl+J")
-    columns, inspector = page.view.shown_columns(), page.inspector
+    columns = page.view.shown_columns()
+    inspector = page.inspector
     hands.type("Rappeler")
     hands.press("Return")
     hands.type("ok")
@@ -191,7 +194,8 @@ def test_a_payment_of_the_journal_is_opened_to_be_read(
 
 def test_files_dropped_on_a_record_stay_with_it(page: MembersPage, hands: SimulatedUser, tmp_path: Path) -> None:
     (tmp_path / "liste.csv").write_text("Nom\nRoy", encoding="utf-8")
-    files, row = QMimeData(), page.view.current_row()
+    files = QMimeData()
+    row = page.view.current_row()
     files.setUrls([QUrl.fromLocalFile(str(tmp_path / "liste.csv"))])
     how = (Qt.DropAction.CopyAction, files, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
     QApplication.sendEvent(page.inspector, QDragEnterEvent(QPoint(40, 200), *how))
@@ -208,7 +212,8 @@ def test_files_dropped_on_a_record_stay_with_it(page: MembersPage, hands: Simula
 def test_neither_a_change_of_the_list_nor_the_editor_disturbs_what_is_noted(
     page: MembersPage, hands: SimulatedUser
 ) -> None:
-    first, text = page.view.shown_rows()[0], page.inspector.composer.text
+    first = page.view.shown_rows()[0]
+    text = page.inspector.composer.text
     hands.press("Return", "Ctrl+J")
     hands.type("Un ")
     page.app.members.edit_member(EditMember(party_id=first.id, version=first.version, name="Zèbre"))
@@ -258,7 +263,8 @@ def test_my_tasks_are_typed_and_ticked_on_the_first_page(opened: MainWindow, han
 
 
 def test_a_long_journal_comes_by_pages_and_a_new_line_moves_nothing(qtbot: Any, page: MembersPage) -> None:
-    today, view = page.setting.today, MemberTimelineView()
+    today = page.setting.today
+    view = MemberTimelineView()
     lines = [
         MemberTimelineEntry(str(at), None, "note", "neutral", "Note", "", today - timedelta(at)) for at in range(5_000)
     ]

@@ -329,7 +329,8 @@ def test_whole_records_leave_for_a_mail_merge(page: MembersPage, tmp_path: Path,
 
 
 def test_what_a_workbook_cannot_hold_of_a_record_is_said(page: MembersPage, tmp_path: Path, qtbot: Any) -> None:
-    row, messages = page.view.shown_rows()[0], list[str]()
+    row = page.view.shown_rows()[0]
+    messages = list[str]()
     page.app.members.edit_member(EditMember(party_id=row.id, version=row.version, notes="x" * 40_000))
     settle(page, qtbot)
     page.context.ask_save = lambda *_args, **_kwargs: tmp_path / "fiches.xlsx"

@@ -35,7 +35,8 @@ def test_notes_stand_beside_the_list(page: MembersPage, qtbot: Any) -> None:
     page.app.members.save_custom_field(SaveCustomField(name="Remarque du trésorier"))
     settle(page, qtbot)
     page.view.selectRow(1)  # no note of it is pinned
-    box, fields = page.inspector.pinned_box, page.inspector.fields
+    box = page.inspector.pinned_box
+    fields = page.inspector.fields
     edit(page, qtbot, notes="Ne veut plus de courrier papier", extra={"Remarque du trésorier": "liquidation ?"})
     assert (box.note.isVisible(), box.note.first.text()) == (True, "Ne veut plus de courrier papier")
     shown = [label.whole_text() for label in fields.findChildren(ElidedLabel) if label.isVisible()]

@@ -97,7 +97,8 @@ def test_the_call_that_stays_follows_the_kept_record_until_one_is_chosen(page: M
 
 
 def test_a_person_and_a_firm_are_not_merged_but_attached(page: MembersPage, hands: SimulatedUser) -> None:
-    firm, notices = firms(page)[0], []
+    firm = firms(page)[0]
+    notices = []
     nasri = AddMember(kind=PartyKind.PERSON, last_name="Nasri", category_id=firm.category_id)
     person = page.app.members.add_member(nasri)
     page.context.notices.posted.connect(notices.append)
@@ -160,7 +161,8 @@ def test_the_filters_in_force_are_saved_as_a_list_that_follows_the_file(
 
 @pytest.mark.parametrize("key", ["Return", "Tab"])
 def test_the_only_firm_that_is_offered_is_taken(page: MembersPage, hands: SimulatedUser, key: str) -> None:
-    left, joined = firms(page)[0], max(firms(page)[1:], key=lambda firm: len(firm.name))
+    left = firms(page)[0]
+    joined = max(firms(page)[1:], key=lambda firm: len(firm.name))
     open_employer_change_dialog(page, page.app.members.member(left.id).contacts[0].id)
     hands.wait(300)
     hands.type(joined.name[:-2])
@@ -174,7 +176,8 @@ def test_among_several_firms_the_list_stays_and_the_chosen_one_is_told_at_once(
 ) -> None:
     open_employer_change_dialog(page, page.app.members.member(firms(page)[0].id).contacts[0].id)
     form = front(hands).form
-    asked, top = form.fields["organisation_id"], form.fields["since"].y()
+    asked = form.fields["organisation_id"]
+    top = form.fields["since"].y()
     hands.type("e")
     form.validate("organisation_id")
     assert "Plusieurs" in asked.message

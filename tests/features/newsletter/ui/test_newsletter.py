@@ -51,7 +51,8 @@ def app(tmp_path: Path) -> Iterator[Application]:
 @pytest.fixture
 def context(app: Application, runner: JobRunner, app_theme: Theme) -> Iterator[UiContext]:
     for ui_context in recording_context(app, runner, app_theme, []):
-        ui_context.settings, ui_context.zone = Settings(), app.zone
+        ui_context.settings = Settings()
+        ui_context.zone = app.zone
         app.mail_accounts.load_and_watch(ui_context.settings)
         app.mail_accounts.choose_sender("drafts")
         yield ui_context
@@ -162,7 +163,8 @@ def test_a_part_is_moved_by_its_keys_or_its_grip_and_that_is_one_action(
     hands.wait(400)
     assert order(page) == ["programme", "tenders", "greeting", "newcomers"]
     assert len(app.history()) == before + 1
-    frame, first = part(page, BlockKind.GREETING), part(page, BlockKind.PROGRAMME)
+    frame = part(page, BlockKind.GREETING)
+    first = part(page, BlockKind.PROGRAMME)
     QTest.mousePress(frame.grip, Qt.MouseButton.LeftButton)
     QTest.mouseMove(frame.grip, frame.grip.mapFromGlobal(first.mapToGlobal(QPoint(4, 4))))
     QTest.mouseRelease(frame.grip, Qt.MouseButton.LeftButton)

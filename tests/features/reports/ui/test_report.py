@@ -68,7 +68,8 @@ def test_the_keyboard_opens_the_rows_of_a_figure_and_one_of_them(
     opened: MainWindow, page: ReportPage, hands: SimulatedUser
 ) -> None:
     assert page.detail is not None
-    kinds, lines = page.detail.report.get_card_figures(ReportCard.KINDS), page.cards.cards[ReportCard.KINDS].lines
+    kinds = page.detail.report.get_card_figures(ReportCard.KINDS)
+    lines = page.cards.cards[ReportCard.KINDS].lines
     hands.press(*["Tab"] * 6, "Return", "Down")
     assert (page.key, lines.hasFocus()) == (kinds[1].key, True)
     assert page.panel.table is not None
@@ -115,7 +116,8 @@ def test_a_sentence_is_typed_kept_given_up_and_proposed_again(page: ReportPage, 
 def test_joined_it_is_frozen_tells_what_changed_and_is_made_again(
     opened: MainWindow, page: ReportPage, hands: SimulatedUser
 ) -> None:
-    app, head = get_app(opened), page.head
+    app = get_app(opened)
+    head = page.head
     opened.context.ask = lambda *_question, **_options: True
     hands.double_click(head.attach_button)
     assert (head.pill.text.split()[0], head.attach_button.isVisible()) == ("Finalisé", False)
@@ -230,7 +232,8 @@ def test_a_chapter_changed_by_a_colleague_keeps_both_texts_until_one_is_chosen(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
     opened.go_to(YearReportRoute())
-    editor, service = shown(opened).editor, get_app(opened).reports
+    editor = shown(opened).editor
+    service = get_app(opened).reports
     report = service.report(service.reporting_year())
     editor.text.selectAll()
     editor.text.insertPlainText("De moi")

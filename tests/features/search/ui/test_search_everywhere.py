@@ -159,7 +159,8 @@ def test_a_sentence_of_the_minutes_is_read_copied_and_opened_at_its_place(
 
 
 def test_who_calls_is_shown_with_what_to_know_and_the_call_is_noted(opened: MainWindow, hands: SimulatedUser) -> None:
-    app, gone = get_app(opened), list[Route]()
+    app = get_app(opened)
+    gone = list[Route]()
     debtor = app.members.member(app.dues.debts()[0].party_id)
     app.members.edit_member(EditMember(party_id=debtor.id, version=debtor.version, mobile="06 39 98 77 01"))
     opened.context.go_to = gone.append
@@ -213,7 +214,8 @@ def test_echap_gives_the_keyboard_back_while_the_members_are_read(opened: MainWi
 
 
 def test_a_call_is_noted_on_the_record_with_who_called(opened: MainWindow, hands: SimulatedUser) -> None:
-    app, palette = get_app(opened), ask(opened, "gérant")
+    app = get_app(opened)
+    palette = ask(opened, "gérant")
     caller = palette.results_view.hits[0].member
     assert caller is not None
     hands.press("Ctrl+Return")
@@ -226,7 +228,8 @@ def test_a_call_is_noted_on_the_record_with_who_called(opened: MainWindow, hands
 def test_arrows_choose_tab_filters_and_a_line_stays_while_answers_arrive(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
-    app, palette = get_app(opened), ask(opened, "conseil")
+    app = get_app(opened)
+    palette = ask(opened, "conseil")
     first = palette.results_view.current
     hands.press("Down", "Down", "Up")
     chosen = palette.results_view.current
@@ -265,7 +268,9 @@ def test_nothing_found_says_where_it_looked_and_entree_begins_nothing(opened: Ma
 
 
 def test_entree_typed_before_the_first_answer_opens_it(opened: MainWindow, hands: SimulatedUser) -> None:
-    app, gone, gate = get_app(opened), list[Route](), threading.Event()
+    app = get_app(opened)
+    gone = list[Route]()
+    gate = threading.Event()
     wanted = app.overview.rows()[0]
     opened.context.go_to = gone.append
     for _index in range(2):
@@ -399,7 +404,8 @@ def test_the_menu_of_the_record_in_hand_is_searched_and_nothing_is_removed_at_on
 
 @pytest.mark.parametrize("is_left", [False, True])
 def test_a_member_added_between_two_keys_is_found(opened: MainWindow, hands: SimulatedUser, is_left: bool) -> None:
-    app, palette = get_app(opened), ask(opened, "quor")
+    app = get_app(opened)
+    palette = ask(opened, "quor")
     hands.wait(200)
     if is_left:
         palette.dismiss()
@@ -410,7 +416,8 @@ def test_a_member_added_between_two_keys_is_found(opened: MainWindow, hands: Sim
 
 
 def test_everyday_questions_are_answered_among_the_first_three(opened: MainWindow) -> None:
-    missed, debtor = [], get_app(opened).members.member(get_app(opened).dues.debts()[0].party_id).name
+    missed = []
+    debtor = get_app(opened).members.member(get_app(opened).dues.debts()[0].party_id).name
     for question, answer in (
         ("qui n’a pas payé", "en retard"),
         ("prochaine AG", "^Assemblée générale"),

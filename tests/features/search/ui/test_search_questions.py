@@ -33,7 +33,8 @@ def test_the_right_answer_is_among_the_first_three(window: MainWindow, home: Pat
     window.open_target(str(file))
     settle(window)
     hands.press("Ctrl+K")
-    palette, missed = window.search_palette, {}
+    palette = window.search_palette
+    missed = {}
     assert palette is not None
     for question, answer in QUESTIONS:
         by_hand = rounds(0, len(question))
@@ -57,7 +58,8 @@ def test_what_is_left_out_to_answer_quickly_changes_nothing(
     settle(window)
     window.find_everywhere("khelifi")
     settle(window)
-    palette, search = window.search_palette, window.context.opened.search
+    palette = window.search_palette
+    search = window.context.opened.search
     assert palette is not None
     for text in ("06 39 98", "relancer", "caillou fils"):
         for length in range(1, len(text) + 1):

@@ -112,7 +112,8 @@ def test_a_death_at_a_firm_is_that_of_a_contact(opened: MainWindow, hands: Simul
 @pytest.mark.parametrize("is_wanted", [True, False])
 def test_what_is_promised_in_the_notes_of_a_record_is_a_task(opened: MainWindow, qtbot: Any, is_wanted: bool) -> None:
     opened.go_to(NewMemberRoute(is_prospect=True))
-    app, page = get_app(opened), opened.current_page()
+    app = get_app(opened)
+    page = opened.current_page()
 
     def record(notes: str) -> list[str]:
         until(opened, lambda: page.editing.is_open, qtbot)
@@ -159,7 +160,8 @@ def test_the_next_call_loses_neither_a_form_nor_the_call_before(opened: MainWind
 
 
 def test_a_click_on_an_address_writes_to_that_address(opened: MainWindow) -> None:
-    app, party_id = get_app(opened), shown_member(opened)
+    app = get_app(opened)
+    party_id = shown_member(opened)
     version = app.members.member(party_id).version
     app.members.edit_member(EditMember(party_id=party_id, version=version, channel=Channel.PAPER))
     settle(opened)

@@ -36,12 +36,11 @@ def choose(window: MainWindow, menu: Any, text: str) -> None:
 def test_one_click_notes_the_hours_that_presences_give_and_the_annex_tells_them(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
-    app, hours = get_app(opened), page_at(opened, VolunteerHoursRoute()).hours
+    app = get_app(opened)
+    hours = page_at(opened, VolunteerHoursRoute()).hours
     year = app.today.year
-    waiting, before = (
-        app.service(VolunteeringService).occasions(year),
-        len(app.service(VolunteeringService).hours(year)),
-    )
+    waiting = app.service(VolunteeringService).occasions(year)
+    before = len(app.service(VolunteeringService).hours(year))
     if not waiting:
         pytest.skip("in the first days of a year nothing was held yet")
     hands.click(hours.add)

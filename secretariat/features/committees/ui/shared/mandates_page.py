@@ -155,11 +155,14 @@ class MandatesPage(MeetingSubview):
             _("New board or committee"), on=lambda: self._open_committee(None), needs=Permission.SECRETARIAT
         )
         super().__init__(title, self.new_committee_button, self.add)
-        self.context, self._app, self._kinds = context, context.opened, kinds
+        self.context = context
+        self._app = context.opened
+        self._kinds = kinds
         self._loaded: MandatesData | None = None
         self._is_wide = True
         self._live = LiveQuery(self, context, partial(_load_mandates, kinds=kinds, on=None), self._show)
-        self._parts, self._side = QStackedWidget(), QStackedWidget()
+        self._parts = QStackedWidget()
+        self._side = QStackedWidget()
         self._side_card = wrap_in_card(self._side)
         self._side_card.setFixedWidth(420)
         self._side_card.hide()

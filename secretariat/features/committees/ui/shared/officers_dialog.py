@@ -130,7 +130,8 @@ def ask_officers(
     body_id: int | None = None,
 ) -> None:
     """Open the form, filled in from the members' custom fields where they name offices; call ``then`` once saved."""
-    service, has_offices = page.context.opened.committees, kind in (CommitteeKind.BUREAU, CommitteeKind.BOARD)
+    service = page.context.opened.committees
+    has_offices = kind in (CommitteeKind.BUREAU, CommitteeKind.BOARD)
 
     def show(loaded: tuple[Sequence[CommitteePersonChoice], Sequence[tuple[MandateFunction, int]]]) -> None:
         other_title = "" if kind is CommitteeKind.BUREAU else pgettext("function", "Member")

@@ -100,7 +100,9 @@ class RatesEditor(QWidget):
     def __init__(self, currency: Currency = EUR, *, has_households: bool = True, min_rows: int = 1) -> None:
         super().__init__()
         self.lines: list[RateLine] = []
-        self._currency, self._has_households, self._min_rows = currency, has_households, min_rows
+        self._currency = currency
+        self._has_households = has_households
+        self._min_rows = min_rows
         self._rows = column(spacing=6)
         self.add_button = button(_(self.add_label), "link", icon="plus", on=self.add_rate, compact=True)
         self.setLayout(column(self._rows, row(self.add_button, None), spacing=6))

@@ -112,7 +112,8 @@ def read_participation(cell: str) -> Participation | None:
     Only a sentence may have other words: « Oui, avec plaisir » is understood, « Ancien inscrit » is not.
     """
     cell = _ADVERBS.sub("", cell).strip()
-    rest, meanings = normalize_value(cell), set[Participation]()
+    rest = normalize_value(cell)
+    meanings = set[Participation]()
     for meaning, pattern in _PATTERNS:
         rest, count = pattern.subn("·", rest)
         meanings.update([meaning] if count else [])

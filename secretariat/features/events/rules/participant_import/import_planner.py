@@ -228,7 +228,8 @@ class _ParticipantImportPlanner:
 
         Each refund already recorded accounts for one such line, unless the line is dated after both it and the sale.
         """
-        amount, day = line.amount_with_options, registration.get_refund_day(line)
+        amount = line.amount_with_options
+        day = registration.get_refund_day(line)
         noted = [
             refund
             for refund in registration.refunds
@@ -289,7 +290,8 @@ class _ParticipantImportPlanner:
     def _plan_registration(
         self, step: ParticipantImportStep, candidate: ParticipantCandidate, before: PlannedRegistration | None = None
     ) -> ParticipantImportStep:
-        line, footing = step.line, self.context.get_pricing_status(candidate, step.line)
+        line = step.line
+        footing = self.context.get_pricing_status(candidate, step.line)
         price, tariff = self.context.compute_price(line, footing)
         email = line.own_email or next(filter(None, candidate.emails), "") or line.email
         registration = PlannedRegistration(
@@ -331,7 +333,8 @@ class _ParticipantImportPlanner:
 
     def _plan_update(self, step: ParticipantImportStep, registration: PlannedRegistration) -> ParticipantImportStep:
         """Return the step that updates an existing registration with only the data on the line."""
-        line, prices = step.line, self.context.prices
+        line = step.line
+        prices = self.context.prices
         is_own = registration.ticket in ("", line.ticket) or registration.ticket in self._ended_tickets
         options = {**registration.options, **line.options} if is_own or not line.ticket else registration.options
         after = replace(registration, options=options, email=registration.email or line.own_email)
@@ -382,7 +385,8 @@ class _ParticipantImportPlanner:
 
         The user must choose if the line has a paid ticket or a different e-mail address.
         """
-        line, name = step.line, registration.who.name
+        line = step.line
+        name = registration.who.name
         rank = self.companions[name] + 1
         while self.by_name[placeholder_name := format_companion_name(name, rank)]:
             rank += 1
@@ -479,7 +483,8 @@ def _is_withdrawal_sure(line: ParticipantLine, registration: PlannedRegistration
         return False
     if line.ticket:
         return True
-    answered_on, registered_on = line.ordered_on, registration.registered_on
+    answered_on = line.ordered_on
+    registered_on = registration.registered_on
     is_by_hand = registration.channel is RegistrationChannel.TYPED
     is_overruled = is_by_hand and answered_on and registered_on and answered_on < registered_on
     return not (is_overruled or _has_other_email(line, registration))
@@ -530,9 +535,9 @@ def _plan_partial_refund(
 
     An overpayment that was to be refunded anyway is not deducted.
     """
-    ticket, overpaid = (
-        step.line.ticket,
-        registration.paid if registration.state is _CANCELLED else max(ZERO, registration.paid - registration.price),
+    ticket = step.line.ticket
+    overpaid = (
+        registration.paid if registration.state is _CANCELLED else max(ZERO, registration.paid - registration.price)
     )
     after = replace(
         registration,
@@ -561,7 +566,8 @@ def _allocate_places(
     for step in steps:
         if step.registration is None:
             continue
-        key, state = step.registration.key, step.registration.state
+        key = step.registration.key
+        state = step.registration.state
         if step.is_ticked and state in (_CANCELLED, _WAITING) and key in states:
             states[key] = state
         if states.get(key) is _WAITING and (step.line.is_waiting or step.action in ADDING_ACTIONS):
@@ -570,7 +576,9 @@ def _allocate_places(
     taken = sum(counts[state] for state in OCCUPYING_STATES)
     if context.capacity is not None and context.promotes_waiting and has_withdrawals:
         taken += max(0, min(context.capacity - taken, counts[_WAITING]))
-    count, waiting, placed = taken, set(), []
+    count = taken
+    waiting = set()
+    placed = []
     for step in steps:
         is_full = context.capacity is not None and count >= context.capacity and not context.is_over
         must_wait = step.action is ParticipantImportAction.REGISTER and (is_full or step.line.is_waiting)

@@ -33,7 +33,8 @@ def find_replaced_answers(
     answered = [match for match in matches if match.line.listed_state and not match.line.ticket]
     answered = [match for match in answered if not (match.line.is_companion or match.line.is_given_back)]
     for match in sorted(answered, key=_rank_answer)[::-1]:  # of two equals, the lower line is later
-        line, candidate = match.line, match.choices[0]
+        line = match.line
+        candidate = match.choices[0]
         person_id = candidate.person_id if match.is_sure else None
         group = by_person[person_id] if person_id else by_name[line.name or candidate.name]
         later = [

@@ -166,7 +166,8 @@ class DirectoryIndex:
         from rapidfuzz import fuzz, process
 
         if name not in self._similar_firms:
-            words, key = _split_firm_name(name), build_firm_key(name)
+            words = _split_firm_name(name)
+            key = build_firm_key(name)
             sharing = (self.firms_by_id[id_] for word in words for id_ in sorted(self._firm_ids_by_word.get(word, ())))
             firms = [firm for firm in sharing if words <= (own := _split_firm_name(firm.name)) or own <= words]
             close = process.extract(key, list(self._firms), scorer=fuzz.ratio, score_cutoff=_MIN_SIMILARITY)
@@ -305,7 +306,8 @@ def match_participants(lines: Sequence[ParticipantLine], directory: DirectoryInd
             )
     host = None
     for index, match in enumerate(matches):
-        line, candidate = match.line, match.choices[0]
+        line = match.line
+        candidate = match.choices[0]
         if (
             line.is_companion
             and line.organisation
@@ -357,7 +359,8 @@ def _match_firm(match: ParticipantMatch, directory: DirectoryIndex, group_ids: s
         likely = [*of_colleagues, *of_payer, *of_domain, *of_order, *(of_group if line.colleagues else ())]
     if not likely:
         return match
-    guest, offered = match.choices[0], list(dict.fromkeys(likely))[:_MAX_FIRMS]
+    guest = match.choices[0]
+    offered = list(dict.fromkeys(likely))[:_MAX_FIRMS]
     choices = [_build_new_candidates(line, firm)[0]._replace(name=guest.name) for firm in offered]
     if len(confirmed) == 1:
         return ParticipantMatch(line, ParticipantMatchReason.COLLEAGUES, (choices[0], guest))

@@ -144,14 +144,16 @@ class ParticipantImportContext:
         A ticket sold at neither the member nor the guest price is taken as a tariff created on the ticket site, unless
         its name only refers to members or guests. A discounted ticket leaves nothing owed.
         """
-        prices, tariff = self.prices, ""
+        prices = self.prices
+        tariff = ""
         base_price = prices.get_base_price(pricing_status, line.tariff)
         is_named = not _GENERIC_TARIFF_WORDS.issuperset(split_words(line.tariff))
         is_of_site = not (prices.member or prices.guest) or bool(is_named and line.ticket)
         if event_tariff := prices.find_tariff(line.tariff):
             tariff = event_tariff.name
         elif is_of_site and line.amount is not None and line.amount not in (prices.member, prices.guest):
-            base_price, tariff = line.amount, line.tariff
+            base_price = line.amount
+            tariff = line.tariff
         if line.is_final_price and line.is_paid and line.amount is not None and not self._is_full_price(line):
             base_price = min(base_price, line.amount)
         sold = set(map(name_key, line.extras))

@@ -124,8 +124,11 @@ class _ParticipantTableReader:
     def __init__(
         self, table: ParsedTable, roles: Sequence[ParticipantColumn], context: ParticipantTableContext
     ) -> None:
-        self._headers, self._currency, prices = table.headers, context.currency, context.prices
-        self._now, self._answers = context.now, context.answers
+        self._headers = table.headers
+        self._currency = context.currency
+        prices = context.prices
+        self._now = context.now
+        self._answers = context.answers
         self._index_by_role = {role: index for index, role in reversed(list(enumerate(roles)))}
         self._prices = {prices.member, prices.guest, *(tariff.price for tariff in prices.tariffs)}
         self._questions = [index for index, role in enumerate(roles) if role is ParticipantColumn.QUESTION]
@@ -226,7 +229,8 @@ class _ParticipantTableReader:
         self._buyers.setdefault(line.reference, line.name)
         if not self._is_sold:  # a second answer names the same companions as the first
             self._companions.pop(line.name, None)
-        count, share = max(1, self._count_places(row)), line.amount
+        count = max(1, self._count_places(row))
+        share = line.amount
         # the amount paid covers all the tickets
         if line.amount is not None and ParticipantColumn.AMOUNT not in self._index_by_role:
             share = (line.amount / count).quantize(Decimal(1).scaleb(-self._currency.decimals), "ROUND_DOWN")
@@ -285,7 +289,8 @@ class _ParticipantTableReader:
         amount = self._read_price(row)
         is_refund = self._is_refund(row)
         method, is_online = self._read_payment_method(row)
-        choices, meanings = self._read_choices(row), self._read_meanings(row)
+        choices = self._read_choices(row)
+        meanings = self._read_meanings(row)
         meaning = max(meanings, key=list(Participation).index, default=Participation.COMING)
         order = _ORDER_STATES.get(meaning, TicketOrderState.STANDS)
         if None in choices.values():
@@ -364,11 +369,13 @@ class _ParticipantTableReader:
 
     def _read_name(self, row: Row, payer: str) -> tuple[str, str]:
         """Return the full name and the last name of the attendee, or of the payer if the row names no attendee."""
-        first, last = self.get_cell(row, ParticipantColumn.FIRST_NAME), self.get_cell(row, ParticipantColumn.LAST_NAME)
+        first = self.get_cell(row, ParticipantColumn.FIRST_NAME)
+        last = self.get_cell(row, ParticipantColumn.LAST_NAME)
         if not (first and last):
             full_name = self.get_cell(row, ParticipantColumn.NAME) or last or first or payer
             parts = split_full_name(full_name, family_first=self._family_first)
-            first, last = parts.first_name, parts.last_name
+            first = parts.first_name
+            last = parts.last_name
         name = clean_participant_name(f"{first} {last}") if any(map(str.isalpha, first + last)) else ""
         return name, clean_participant_name(last)
 
@@ -444,7 +451,9 @@ class _ParticipantTableReader:
 def _apply_refund_lines(lines: Sequence[ParticipantLine]) -> list[ParticipantLine]:
     """Offset each negative line against its sale, as a full or partial refund."""
     sold: defaultdict[tuple[str, str], list[int]] = defaultdict(list)
-    lines_by_index, net_paid, partial_refunds = dict(enumerate(lines)), dict[int, Decimal](), dict[int, int]()
+    lines_by_index = dict(enumerate(lines))
+    net_paid = dict[int, Decimal]()
+    partial_refunds = dict[int, int]()
     for index, line in lines_by_index.items():
         if line.order is TicketOrderState.STANDS and line.paid:
             sold[line.ticket, name_key(line.name)].append(index)
@@ -454,7 +463,8 @@ def _apply_refund_lines(lines: Sequence[ParticipantLine]) -> list[ParticipantLin
             and refund.order is TicketOrderState.REFUNDED
             and (sales := sold[refund.ticket, name_key(refund.name)])
         ):
-            sale, amount = sales[-1], lines_by_index.pop(index).amount_with_options
+            sale = sales[-1]
+            amount = lines_by_index.pop(index).amount_with_options
             line = lines_by_index[sale]
             net_paid[sale] = net_paid.get(sale, line.paid) - amount
             if net_paid[sale] <= ZERO:
@@ -487,7 +497,8 @@ def _disambiguate_lines(lines: Sequence[ParticipantLine]) -> list[ParticipantLin
     seen: Counter[str] = Counter()
     unique_lines = []
     for line in lines:
-        ticket, is_numbered = line.ticket, not line.ticket.endswith("/")
+        ticket = line.ticket
+        is_numbered = not line.ticket.endswith("/")
         if ticket and (not is_numbered or len(names_by_ticket[ticket]) > 1):
             ticket = f"{ticket.removesuffix('/')}/{name_key(line.name)}"
         seen[ticket] += not line.kept

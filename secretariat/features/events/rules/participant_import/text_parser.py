@@ -45,8 +45,10 @@ def is_declining(line: str, start: int, end: int) -> bool:
 
     Looks at the words of the sentence after the name (« … ne viendra pas ») and before it (« désinscrire … »).
     """
-    before, after = normalize(_CLAUSE_END.split(line[:start])[-1]), normalize(_CLAUSE_END.split(line[end:])[0])
-    leading, following = next(reversed([*_BEFORE_NAME.finditer(before)]), None), _AFTER_NAME.search(after)
+    before = normalize(_CLAUSE_END.split(line[:start])[-1])
+    after = normalize(_CLAUSE_END.split(line[end:])[0])
+    leading = next(reversed([*_BEFORE_NAME.finditer(before)]), None)
+    following = _AFTER_NAME.search(after)
     if leading and not (following and following["no"] and "," not in after[: following.start()]):
         return bool(leading["no"])
     return bool(following and following["no"])
@@ -115,13 +117,17 @@ def parse_pasted_cells(text: str) -> ParsedTable | None:
 def parse_participant_text(text: str, directory: DirectoryIndex) -> list[ParticipantLine]:
     """Extract the people named in a text, each with their character range; other text is ignored."""
     lines: list[ParticipantLine] = []
-    is_signature, has_signed, previous_end = False, False, 0
+    is_signature = False
+    has_signed = False
+    previous_end = 0
     for piece in _PIECE.finditer(text):
         if has_signed and text.count("\n", previous_end, piece.start()) > 1:
             is_signature = has_signed = False
-        previous_end, typed = piece.end(), piece[0][:_MAX_LINE_LENGTH].rstrip()
+        previous_end = piece.end()
+        typed = piece[0][:_MAX_LINE_LENGTH].rstrip()
         begins = _LINE_PREFIX.match(typed).end()  # type: ignore[union-attr]
-        typed, start = typed[begins:], piece.start() + begins
+        typed = typed[begins:]
+        start = piece.start() + begins
         if not typed or _HEADER.match(normalize(typed)):
             continue
         people = _parse_list_entry(typed, start, directory, is_signature) or list(
@@ -167,11 +173,13 @@ def _parse_list_entry(typed: str, start: int, directory: DirectoryIndex, is_sign
 
     Examples: « Paul Martin, Quai Libre », « Paul Martin <paul@…> », « Martin⇥Paul⇥Quai Libre ».
     """
-    emails, text = _EMAIL.findall(typed), _EMAIL.sub("", typed).replace('"', "")
+    emails = _EMAIL.findall(typed)
+    text = _EMAIL.sub("", typed).replace('"', "")
     text = _COUPLE.sub(r"\1 \2 + 1", text)
     companions = _COMPANIONS.search(text)
     if companions and _is_person(companions[2].strip(" )"), directory):
-        text, companions = text.replace("+", ",", 1), None
+        text = text.replace("+", ",", 1)
+        companions = None
     parts = [part.strip(" .") for part in _SEPARATOR.split(_COMPANIONS.sub("", text)) if any(map(str.isalpha, part))]
     if not parts or typed[-1] in ":!?" or len(emails) > 1 or _COLLEAGUE.search(normalize(parts[0])):
         return []
@@ -180,7 +188,8 @@ def _parse_list_entry(typed: str, start: int, directory: DirectoryIndex, is_sign
         is_reversed = is_first_name(second) and not is_first_name(first)
         parts.insert(0, f"{second} {first}" if is_reversed else f"{first} {second}")
     both = _AND.split(parts[0])
-    names, rest = both if all(_is_person(part, directory) for part in both) else parts[:1], parts[1:]
+    names = both if all(_is_person(part, directory) for part in both) else parts[:1]
+    rest = parts[1:]
     if not _is_name(names[0], directory, has_email=bool(emails), is_signature=is_signature):
         return []
     if any(_is_person(part, directory) for part in rest):
@@ -228,7 +237,8 @@ def _parse_sentence(typed: str, start: int, directory: DirectoryIndex) -> Iterat
         )
         is_greeted = index == 1 and _GREETING.match(normalize(typed)) and "," not in typed[: tokens[index].start()]
         if name and not is_greeted and not (index and normalize(tokens[index - 1][0]) in _STREET_WORDS):
-            begins, ends = tokens[index].start(), tokens[index].start() + len(name)
+            begins = tokens[index].start()
+            ends = tokens[index].start() + len(name)
             # Only an address in brackets is surely that of the name before it.
             own_emails = [
                 match for match in emails if match[0][0] in "<([" and typed[ends : match.end()].strip() == match[0]

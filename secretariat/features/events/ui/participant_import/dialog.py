@@ -70,8 +70,10 @@ from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
-_ROWS_SAMPLED, _MAX_COLUMNS = 20, 120
-ALL, NEW = "all", "new"
+_ROWS_SAMPLED = 20
+_MAX_COLUMNS = 120
+ALL = "all"
+NEW = "new"
 FILTERS = {
     NEW: (
         N_("What is new"),
@@ -94,9 +96,12 @@ FILTERS = {
         lambda step: not step.is_ticked and step.action is not ParticipantImportAction.CHOOSE,
     ),
 }
-_FILE_SIZE, _TEXT_SIZE = QSize(1224, 720), QSize(1224, 580)
-_NARROW, _LOW = 1040, 560
-_TEXT_WIDTH, _NARROW_TEXT_WIDTH = 352, 256
+_FILE_SIZE = QSize(1224, 720)
+_TEXT_SIZE = QSize(1224, 580)
+_NARROW = 1040
+_LOW = 560
+_TEXT_WIDTH = 352
+_NARROW_TEXT_WIDTH = 256
 _CANDIDATES_WIDTHS = 392, 320, 264  # normal; narrow window or text pane shown; both
 
 
@@ -107,15 +112,14 @@ class ParticipantImportFrame(ModalDialog):
 
     def __init__(self, parent: QWidget, *, is_of_file: bool) -> None:
         super().__init__(parent, _("Register people"), size=_FILE_SIZE if is_of_file else _TEXT_SIZE)
-        self.is_of_file, self.has_pasted_cells = is_of_file, False
+        self.is_of_file = is_of_file
+        self.has_pasted_cells = False
         self.detail: ParticipantImportDetail | None = None
         self.plan = ParticipantImportPlan()
-        self.pasted, self.table, self.choices, self.capacity_card = (
-            PastedPane(),
-            ParticipantPreviewTable(),
-            ParticipantCandidatesPane(),
-            EventCapacityCard(),
-        )
+        self.pasted = PastedPane()
+        self.table = ParticipantPreviewTable()
+        self.choices = ParticipantCandidatesPane()
+        self.capacity_card = EventCapacityCard()
         self.busy = with_accessible_name(QProgressBar(), _("Reading the list"))
         self.busy.setRange(0, 0)
         self.busy.setTextVisible(False)
@@ -159,7 +163,8 @@ class ParticipantImportFrame(ModalDialog):
 
     def show_event_heading(self, detail: ParticipantImportDetail, file: ParticipantFile | None) -> None:
         """Set the dialog's title and subtitle from the event and the imported file."""
-        event, prices = detail.event, detail.context.prices
+        event = detail.event
+        prices = detail.context.prices
         title = _("Attendees of “{title}”") if detail.context.is_over else _("Register for “{title}”")
         self.title.setText(title.format(title=event.title))
         parts = [
@@ -195,8 +200,10 @@ class ParticipantImportFrame(ModalDialog):
 
     def update_footer(self) -> None:
         """Label the main button with the import's effect, and state next to it which lines are skipped."""
-        plan, is_over = self.plan, self.detail is not None and self.detail.context.is_over
-        added, undecided = plan.count(*ADDING_ACTIONS), plan.count(ParticipantImportAction.CHOOSE)
+        plan = self.plan
+        is_over = self.detail is not None and self.detail.context.is_over
+        added = plan.count(*ADDING_ACTIONS)
+        undecided = plan.count(ParticipantImportAction.CHOOSE)
         staying = sum(step.action is ParticipantImportAction.WITHDRAW and not step.is_ticked for step in plan.steps)
         if not added:
             verb = _("Update the list") if plan.ticked else _("Register people")
@@ -236,11 +243,15 @@ class ParticipantImportFrame(ModalDialog):
 
         Columns are dropped rather than the pasted text, which often identifies the right namesake.
         """
-        px, step, context = theme.current().px, self.current_step(), self.detail.context if self.detail else None
-        is_narrow, is_low = self.width() < px(_NARROW), self.height() < px(_LOW)
+        px = theme.current().px
+        step = self.current_step()
+        context = self.detail.context if self.detail else None
+        is_narrow = self.width() < px(_NARROW)
+        is_low = self.height() < px(_LOW)
         has_choices = step is not None and len(step.choices) > 1
         is_open = has_choices and step is not None and (step.participant is None or self.table.hasFocus())
-        shows_choices, shows_text = self.is_of_file or is_open, not self.is_of_file
+        shows_choices = self.is_of_file or is_open
+        shows_text = not self.is_of_file
         for part in (self.pasted, self._edges[0]):
             part.setVisible(shows_text)
         for part in (self._edges[1], self.choices):
@@ -286,7 +297,8 @@ class ParticipantImportDialog(ParticipantImportFrame):
 
     def __init__(self, parent: QWidget, context: UiContext, event_id: int, source: Path | str) -> None:
         super().__init__(parent, is_of_file=isinstance(source, Path))
-        self._context, self._source = context, source
+        self._context = context
+        self._source = source
         self._command = ImportParticipants(
             event_id=event_id, records_payments=context.opened.store.role.allows(Permission.MONEY)
         )
@@ -327,7 +339,8 @@ class ParticipantImportDialog(ParticipantImportFrame):
     def begin(self) -> ParticipantImportDialog:
         """Open the dialog, read the file or text, and restore any matching draft."""
         self.open()
-        source, tickets = self._source, self._context.opened.tickets
+        source = self._source
+        tickets = self._context.opened.tickets
         draft = self._context.drafts.get(self._draft) or {}
         if draft.get("of") == self._digest and not self.is_of_file:
             self._restore_answers(draft)
@@ -389,7 +402,9 @@ class ParticipantImportDialog(ParticipantImportFrame):
 
     def _show_detail(self, command: ImportParticipants, detail: ParticipantImportDetail) -> None:
         is_first = self.detail is None or (self.is_of_file and command is not self._previewed_command)
-        self.detail, self._previewed_command, self.table.currency = detail, command, detail.currency
+        self.detail = detail
+        self._previewed_command = command
+        self.table.currency = detail.currency
         self.busy.hide()
         self.questions.set_questions(detail.context.questions, command.values)
         self._asked.setVisible(bool(detail.context.questions))
@@ -475,7 +490,8 @@ class ParticipantImportDialog(ParticipantImportFrame):
 
     def choose(self, number: int) -> None:
         """Pick candidate ``number`` (from 1) for the current line, then go to the next open question."""
-        step, answers = self.current_step(), self._command.answers
+        step = self.current_step()
+        answers = self._command.answers
         if step is None or not self.choices.isVisible() or not 0 < number <= len(self.choices.cards):
             return
         choice = {step.id: step.choices[number - 1].key}
@@ -521,9 +537,12 @@ class ParticipantImportDialog(ParticipantImportFrame):
     def show_columns(self) -> None:
         """Show the page on which the user gives a field to each column of the file, or else of the pasted cells."""
         if file := self._command.file:
-            table, roles, doubtful = file.table, file.held, file.doubtful
+            table = file.table
+            roles = file.held
+            doubtful = file.doubtful
         elif cells := parse_pasted_cells(self.pasted.edit.toPlainText()):
-            table, (roles, _has_headers, doubtful) = cells, detect_participant_columns(cells)
+            table = cells
+            roles, _has_headers, doubtful = detect_participant_columns(cells)
             roles = self._command.pasted_roles.get(cells.headers, roles)
         else:
             return
@@ -539,7 +558,8 @@ class ParticipantImportDialog(ParticipantImportFrame):
             fields = tuple(
                 replace(field, title=club) if field.key == ParticipantColumn.ORGANISATION else field for field in fields
             )
-        self._mapped_table, self._hidden_roles = table, roles[_MAX_COLUMNS:]
+        self._mapped_table = table
+        self._hidden_roles = roles[_MAX_COLUMNS:]
         matches = [ColumnMatch(role.value, is_sure=index not in doubtful) for index, role in enumerate(roles)]
         rows = [table_row.cells for table_row in islice(table.rows, _ROWS_SAMPLED)]
         self.column_mapping.set_table(table.headers[:_MAX_COLUMNS], rows, fields, matches[:_MAX_COLUMNS])
@@ -578,7 +598,8 @@ class ParticipantImportDialog(ParticipantImportFrame):
     def _run_import(self) -> None:
         if self._job is not None or not self.record.isEnabled():
             return
-        tickets, command = self._context.opened.tickets, self._command
+        tickets = self._context.opened.tickets
+        command = self._command
         self.live.clear()
         self._job = act(
             self._context,
@@ -610,7 +631,8 @@ class ParticipantImportDialog(ParticipantImportFrame):
     def _on_rejected(self) -> None:
         if self._job is not None and self._command.file is None and self.is_of_file:
             self._job.cancel()
-        text, answers = self.pasted.edit.toPlainText(), self._command.answers
+        text = self.pasted.edit.toPlainText()
+        answers = self._command.answers
         values = [(*key, answer) for key, answer in self._command.values.items()]
         if answers != ParticipantImportAnswers() or values or self.pasted.edit.document().isModified():
             draft = {"of": self._digest, "text": text, "answers": asdict(answers), "values": values}

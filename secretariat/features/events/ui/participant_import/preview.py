@@ -188,12 +188,15 @@ class EventCapacityCard(CardPanel):
 
     def __init__(self) -> None:
         super().__init__(margins=(16, 10, 16, 10), spacing=6)
-        self.summary, self._bar, self._legend = label("", "small"), StackBar(), Legend()
+        self.summary = label("", "small")
+        self._bar = StackBar()
+        self._legend = Legend()
         self.add(row(label(_("Places"), "strong"), None, self.summary), self._bar, self._legend)
 
     def show_plan(self, plan: ParticipantImportPlan, capacity: int) -> None:
         """Show the effect of an import plan on the event's places."""
-        count, waiting = plan.taken + plan.added, plan.count(ParticipantImportAction.WAIT)
+        count = plan.taken + plan.added
+        waiting = plan.count(ParticipantImportAction.WAIT)
         if waiting:
             outcome = ngettext("{count} on the waiting list", "{count} on the waiting list", waiting)
         elif count < capacity:
@@ -230,7 +233,8 @@ class PastedPane(Panel):
         self.count.setText(ngettext("{count} person found", "{count} people found", len(steps)) if steps else "")
         if text != self.edit.toPlainText():
             return
-        look, marks = theme.current(), []
+        look = theme.current()
+        marks = []
         for step in steps[:_MAX_HIGHLIGHTS]:
             if step.line.span is None:
                 continue
@@ -256,7 +260,9 @@ class PastedPane(Panel):
                 self.edit.verticalScrollBar().setValue(block.firstLineNumber() - 1)
 
 
-_POSITIVE, _NEUTRAL, _WARNING = ("check", "ok"), ("minus", "text2"), ("alert", "warn")
+_POSITIVE = ("check", "ok")
+_NEUTRAL = ("minus", "text2")
+_WARNING = ("alert", "warn")
 _Reason = tuple[tuple[str, str], str]
 _MAX_ANSWERS = 6
 
@@ -297,7 +303,8 @@ class ParticipantCandidatesPane(ScrollColumn):
         self._pane = Panel("surface", margins=(16, 10, 20, 8), spacing=8)
         super().__init__(self._pane)
         self.title = label("", "sub", wrap=True)
-        self._cards, self._source_layout = column(spacing=8), column()
+        self._cards = column(spacing=8)
+        self._source_layout = column()
         self.cards: list[ParticipantCandidateCard] = []
         self._pane.add(self.title, self._cards, None, self._source_layout)
 

@@ -48,7 +48,9 @@ class WhichEventDialog(ModalDialog):
             file=source.name,
         )
         super().__init__(window, _("For which event?"), message, size=QSize(680, 460))
-        self._window, self._context, self._source = window, context, source
+        self._window = window
+        self._context = context
+        self._source = source
         model = RowTableModel(
             (
                 TableColumn(key="title", title=lambda: _("Event"), kind="strong", width=260, min_width=140, stretch=1),

@@ -124,7 +124,8 @@ def format_long_schedule(starts_at: datetime, ends_at: datetime) -> str:
     """Format an event's dates and hours in full, such as « mardi 1er juin 2027, 8 h 30 – 10 h »."""
     if starts_at == ends_at:  # a meeting without an hour
         return locale_formatting.format_long_date(starts_at.date())
-    first, last = locale_formatting.format_time(starts_at.time()), locale_formatting.format_time(ends_at.time())
+    first = locale_formatting.format_time(starts_at.time())
+    last = locale_formatting.format_time(ends_at.time())
     start = f"{locale_formatting.format_long_date(starts_at.date())}, {first}"
     if starts_at.date() == ends_at.date():
         return f"{start} – {last}"
@@ -145,8 +146,10 @@ def format_venue(detail: EventDetail) -> str:
 
 def format_prices(detail: EventDetail) -> str:
     """Format an event's prices, its income, then its expenses and result, on a line each; empty if it has no money."""
-    money, format_amount = detail.money, partial(locale_formatting.format_money, currency=detail.currency)
-    member, guest = format_amount(detail.member_price), format_amount(detail.guest_price)
+    money = detail.money
+    format_amount = partial(locale_formatting.format_money, currency=detail.currency)
+    member = format_amount(detail.member_price)
+    guest = format_amount(detail.guest_price)
     prices = _("{member} for members, {guest} for guests", member=member, guest=guest) if member != guest else member
     sums = (
         (_("{amount} received"), money.received),

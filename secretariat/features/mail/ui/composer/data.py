@@ -55,7 +55,8 @@ class ComposerData:
     def load(cls, app: Application, text: Correspondence) -> ComposerData:
         """Load the composer's data for a correspondence, rerouting bounced addresses."""
         text = text.without_bounced_addresses(app.outbox.bounced_addresses())
-        readers, withdrawn_ids = build_composer_recipients(text.addressees), app.outbox.withdrawn_mailing_ids()
+        readers = build_composer_recipients(text.addressees)
+        withdrawn_ids = app.outbox.withdrawn_mailing_ids()
         changed = app.association.template_last_change(text.kind)
         return cls(
             text,

@@ -22,18 +22,18 @@ from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, set_shown
 
-_SENT_PREFIX, _MAX_SENT_DRAFTS = "writing-sent:", 10
-_TEMPLATE_SYNTAX, _EXCERPT_LENGTH = re.compile(r"\{[{%#].*?[}%#]\}|\*\*"), 48
+_SENT_PREFIX = "writing-sent:"
+_MAX_SENT_DRAFTS = 10
+_TEMPLATE_SYNTAX = re.compile(r"\{[{%#].*?[}%#]\}|\*\*")
+_EXCERPT_LENGTH = 48
 
 
 def build_draft_key(route: ComposerRoute | None, text: Correspondence) -> str:
     """Build the storage key of a draft; it depends on the recipients, so that drafts are never mixed up."""
     if isinstance(route, EditTemplateRoute):
         return build_template_draft_key(route.name, is_copy=route.is_copy)
-    name, ids = (
-        f"writing:{text.kind}:{text.about_table}:{text.about_id or ''}",
-        sorted(route.record_ids if route else ()),
-    )
+    name = f"writing:{text.kind}:{text.about_table}:{text.about_id or ''}"
+    ids = sorted(route.record_ids if route else ())
     if ids:
         return f"{name}:{sha256(repr(ids).encode()).hexdigest()[:12]}"
     return name + route.draft if isinstance(route, WriteToMembersRoute) else name
@@ -78,7 +78,8 @@ def _build_route(draft: Draft) -> Route:
 
 def archive_sent_draft(drafts: FormDrafts, name: str, mailing_id: int) -> None:
     """Remove a sent draft. The last ten with custom text are archived, in case a mailing is withdrawn."""
-    draft, sent = drafts.get(name) or {}, f"{_SENT_PREFIX}{mailing_id}"
+    draft = drafts.get(name) or {}
+    sent = f"{_SENT_PREFIX}{mailing_id}"
     for old in (name, sent, *[key for key in drafts.names() if key.startswith(_SENT_PREFIX)][: 1 - _MAX_SENT_DRAFTS]):
         drafts.discard(old)
     if draft.get("text"):

@@ -35,7 +35,8 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, Sectio
 _HEADER_HEIGHT = 56
 _STATUS_SIGNS = {"ok": "done", "warn": "act"}
 OPTIONS_WIDTH = 304
-_MAX_NAMES, _MAX_TOOLTIP_LINES = 4, 20
+_MAX_NAMES = 4
+_MAX_TOOLTIP_LINES = 20
 _SIGNS = {"ok": "checkcircle", "wait": "clock", "warn": "alert"}
 
 
@@ -49,7 +50,8 @@ class ComposerHeader(QFrame):
         self.setProperty("panel", "surface")
         self.back = button("", "quiet", icon="back", on=self.back_requested.emit, tip=_("Back (your changes are kept)"))
         self.back.setAccessibleName(_("Back"))
-        self.title, self.subtitle = ElidedLabel("", "strong"), ElidedLabel("", "small")
+        self.title = ElidedLabel("", "strong")
+        self.subtitle = ElidedLabel("", "small")
         self.status = Pill()
         self.add_recipient = button(_("Add a recipient"), "link", icon="plus")
         self.add_recipient.hide()
@@ -78,7 +80,8 @@ class SendChecklistItem(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self._sign = ThemedIcon("clock", "warn_fill", 16)
-        self.text, self._detail = label("", "medium", wrap=True), label("", "small", wrap=True)
+        self.text = label("", "medium", wrap=True)
+        self._detail = label("", "small", wrap=True)
         self.setLayout(
             row((self._sign, Qt.AlignmentFlag.AlignTop), (column(self.text, self._detail, spacing=0), 1), spacing=10)
         )
@@ -107,10 +110,12 @@ class ComposerOptionsPanel(QFrame):
         self.setProperty("panel", "surface")
         self.setFixedWidth(OPTIONS_WIDTH)
         self.text = SectionTitle(_("Message"), link=_("Edit the text"), on_link=self.edit_requested.emit, icon="edit")
-        self.kinds, self.senders = ComboField(), ComboField()
+        self.kinds = ComboField()
+        self.senders = ComboField()
         self.kinds.activated.connect(lambda _index: self.kind_chosen.emit(self.kinds.value()))
         self.senders.activated.connect(lambda _index: self.sender_chosen.emit(self.senders.value()))
-        self.signers, self.channels = ComboField(), ComboField()
+        self.signers = ComboField()
+        self.channels = ComboField()
         self.signers.activated.connect(lambda _index: self.signer_chosen.emit(self.signers.value()))
         self._signers = FieldRow(_("Signed by"), self.signers)
         self.channels.activated.connect(lambda _index: self.channels_chosen.emit(self.channels.value()))

@@ -21,8 +21,10 @@ from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.text_list import TextList
 
-_HEIGHT, _PADDING = 28, 4
-_MENU_WIDTH, _MAX_ROWS = 372, 7
+_HEIGHT = 28
+_PADDING = 4
+_MENU_WIDTH = 372
+_MAX_ROWS = 7
 
 
 class _FieldListRow(NamedTuple):
@@ -64,7 +66,8 @@ class MergeFieldList(TextList):
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         """Ignore the second release of a double click, so that the field is inserted once."""
-        is_second, self._is_second_click = self._is_second_click, False
+        is_second = self._is_second_click
+        self._is_second_click = False
         if not is_second:
             super().mouseReleaseEvent(event)
 
@@ -83,7 +86,8 @@ class MergeFieldList(TextList):
 
         stock = load_stock_paragraphs(kind.name, has_organisations=has_organisations)
         paragraphs = [_FieldListRow(text, paragraph=body) for text, body in stock.items()]
-        self.rows, self.hints = [], {}
+        self.rows = []
+        self.hints = {}
         for title, choices in (
             (_("Different for each recipient"), build_rows(name for name in personal if name not in member_fields)),
             (_("Standard paragraphs"), paragraphs),
@@ -143,7 +147,8 @@ class MergeFieldMenu(MergeFieldList):
 
     def open_at(self, text: ParagraphEditor) -> None:
         """Show the menu below the cursor of the editor in which « / » was just typed."""
-        self._editor, self._typed = text, ""
+        self._editor = text
+        self._typed = ""
         self.apply_filter("")
         self.show()
         self.raise_()

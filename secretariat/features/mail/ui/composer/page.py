@@ -199,9 +199,13 @@ class MailComposerPage(BaseComposerPage):
         self.keep_draft()
         self.editing.reset()
         self._loader = loader
-        self.files, self._is_list_requested = {}, False
+        self.files = {}
+        self._is_list_requested = False
         self.list.allow_addresses(can_add_recipients(route))
-        self.route, self.correspondence, self.added, self._test_sent_at = route, None, {}, ""
+        self.route = route
+        self.correspondence = None
+        self.added = {}
+        self._test_sent_at = ""
         self.list.reset_filters()
         self.recipients.reset()
         self.update_layout()
@@ -209,7 +213,9 @@ class MailComposerPage(BaseComposerPage):
 
     def reload(self) -> None:
         """Load the text and recipients; sending is disabled until they are shown and validated."""
-        route, added, loader = self.route, self.added, self._loader
+        route = self.route
+        added = self.added
+        loader = self._loader
         if route is None:
             return
         self.validator.stop()
@@ -229,7 +235,8 @@ class MailComposerPage(BaseComposerPage):
 
     def _on_loaded(self, loaded: ComposerData) -> None:
         text = loaded.text
-        drafts, before = self.context.drafts, self.correspondence
+        drafts = self.context.drafts
+        before = self.correspondence
         restore_withdrawn_drafts(drafts, loaded.withdrawn_ids)
         draft = drafts.get(build_draft_key(self.route, text)) or {}
         if before is None and draft.get("added") and not self.added:
@@ -296,7 +303,8 @@ class MailComposerPage(BaseComposerPage):
 
     def keep_draft(self) -> None:
         """Save the user's changes to the recipients, attachments and text as a draft."""
-        text, ticks = self.correspondence, self.options.enclosure_states()
+        text = self.correspondence
+        ticks = self.options.enclosure_states()
         if text is None or self.route is None or self.is_template_mode:
             return
         files = [path for name, path in self.files.items() if ticks.get(name)]
@@ -320,10 +328,13 @@ class MailComposerPage(BaseComposerPage):
     def leave_after_sending(self, mailing_id: int) -> Callable[[], object]:
         """Archive the draft, return to the previous page, and return a callback that reopens the draft."""
         self.keep_draft()
-        drafts, name, loader = self.context.drafts, self.draft_name(), self._loader
+        drafts = self.context.drafts
+        name = self.draft_name()
+        loader = self._loader
         draft = drafts.get(name) or {}
         archive_sent_draft(drafts, name, mailing_id)
-        route, self.route = self.route, None
+        route = self.route
+        self.route = None
         self.context.go_to(PreviousPageRoute())
 
         def reopen() -> None:
@@ -362,7 +373,8 @@ class MailComposerPage(BaseComposerPage):
 
     def refresh_summary(self) -> None:
         """Update the counts, channels, status and checklist for the selected recipients."""
-        text, chosen = self.correspondence, self.recipients.selected()
+        text = self.correspondence
+        chosen = self.recipients.selected()
         if text is None:
             return
         self.list.update_counts()
@@ -620,7 +632,8 @@ class MailComposerPage(BaseComposerPage):
 
         In a narrow window the options overlay the preview on demand. The editor replaces the recipient list.
         """
-        is_narrow, is_writing = self.width() < NARROW_COMPOSER_WIDTH, self.editing.is_open
+        is_narrow = self.width() < NARROW_COMPOSER_WIDTH
+        is_writing = self.editing.is_open
         if not is_narrow or is_writing:
             self.message.options.setChecked(False)
         is_read_only = self.context.opened.store.is_read_only
@@ -688,7 +701,8 @@ class ComposerEditMode(QObject):
 
     def __init__(self, composer: MailComposerPage) -> None:
         super().__init__(composer)
-        self._composer, self._context = composer, composer.context
+        self._composer = composer
+        self._context = composer.context
         self._before_edit: Correspondence | None = None
         self._base_template = "", ""  # stored (subject, body) when editing began
         self._latest_template = "", ""  # stored (subject, body) at the last load
@@ -750,7 +764,8 @@ class ComposerEditMode(QObject):
 
     def apply_edits(self, text: Correspondence, changed: tuple[str, datetime] | None) -> Correspondence:
         """Return a freshly loaded correspondence with the accepted or currently typed text applied."""
-        self._latest_template, self._changed = (text.subject, text.body), changed
+        self._latest_template = (text.subject, text.body)
+        self._changed = changed
         if self.is_open:
             self._warn_if_conflict()
         else:
@@ -770,7 +785,8 @@ class ComposerEditMode(QObject):
         self._composer.query.call_when_loaded(self._load_merge_values)
 
     def _load_merge_values(self) -> None:
-        composer, text = self._composer, self._composer.correspondence
+        composer = self._composer
+        text = self._composer.correspondence
         if text is not None and not self.is_open:
             people = [
                 (recipient.addressee, composer.recipients.gets_email(recipient))
@@ -790,7 +806,8 @@ class ComposerEditMode(QObject):
             )
 
     def _open(self, text: Correspondence, people: Sequence[Mapping[str, Any]]) -> None:
-        composer, reader = self._composer, self._composer.current_recipient()
+        composer = self._composer
+        reader = self._composer.current_recipient()
         if self.is_open or composer.route is None:  # requested twice, or left meanwhile
             return
         if text is not composer.correspondence:  # reloaded meanwhile
@@ -838,7 +855,8 @@ class ComposerEditMode(QObject):
 
     def _on_typed(self) -> None:
         """Save the typed text as a draft, validate it and update the preview."""
-        before, current = self._before_edit, self._composer.correspondence
+        before = self._before_edit
+        current = self._composer.correspondence
         if before is None or current is None:
             return
         subject, body = self.editor.texts()
@@ -929,8 +947,11 @@ class ComposerEditMode(QObject):
 
     def _cancel(self) -> None:
         """Discard the typed text, with a notice that can restore it."""
-        composer, name, route = self._composer, self._draft_name(), self._composer.route
-        before, (subject, body) = self._before_edit, self.editor.texts()
+        composer = self._composer
+        name = self._draft_name()
+        route = self._composer.route
+        before = self._before_edit
+        subject, body = self.editor.texts()
         self._revert_text()
         self.close()
 
@@ -978,7 +999,8 @@ class ComposerEditMode(QObject):
             self._composer.list.open_member_picker()
 
     def _show_recipients(self) -> None:
-        composer, self._before_edit = self._composer, None
+        composer = self._composer
+        self._before_edit = None
         composer.update_layout()
         # otherwise the notice takes the focus
         (composer if composer.list.isHidden() else composer.list.table).setFocus()
@@ -1016,7 +1038,9 @@ class ComposerEditMode(QObject):
 
     def _go_to_origin(self, name: str) -> None:
         """Open the screen that edits a merge field's value, keeping the typed text."""
-        text, reader, field = self._composer.correspondence, self._composer.current_recipient(), find_merge_field(name)
+        text = self._composer.correspondence
+        reader = self._composer.current_recipient()
+        field = find_merge_field(name)
         if text is not None and reader is not None and field is not None:
             self._context.go_to(find_merge_field_route(field, text, reader.id))
 

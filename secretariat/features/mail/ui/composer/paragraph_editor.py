@@ -103,7 +103,8 @@ class MergeFieldTileRenderer(QPyTextObject):
         name = str(text_format.property(NAME) or "")
         if not name:
             return QSizeF(0, 1)
-        tone, strong = str(text_format.property(TONE)), bool(text_format.property(STRONG))
+        tone = str(text_format.property(TONE))
+        strong = bool(text_format.property(STRONG))
         height = QFontMetricsF(tile_font(tone, strong=strong)).height()
         return QSizeF(tile_width(name, tone, strong=strong), height)
 
@@ -185,7 +186,9 @@ class ParagraphEditor(QTextEdit):
         self, nodes: Sequence[TemplateNode], values: Mapping[str, Any], *, faint: bool = False, is_hint: bool = False
     ) -> None:
         """Show template nodes as rendered with these merge values; a hint disappears on typing."""
-        self._nodes, self._values, self._is_faint = tuple(nodes), values, faint or is_hint
+        self._nodes = tuple(nodes)
+        self._values = values
+        self._is_faint = faint or is_hint
         self._trailing_spaces.clear()
         self.blockSignals(True)
         self.clear()
@@ -266,7 +269,8 @@ class ParagraphEditor(QTextEdit):
 
     def _restyle(self) -> None:
         """Apply the colours and fonts of the current theme to the text."""
-        parts, iterator = [], self.document().begin().begin()
+        parts = []
+        iterator = self.document().begin().begin()
         while not iterator.atEnd():
             fragment = iterator.fragment()
             parts.append((fragment.position(), fragment.length(), fragment.charFormat()))
@@ -291,7 +295,8 @@ class ParagraphEditor(QTextEdit):
                 text = node.text
                 if rank == len(nodes) - 1 and text.endswith("\n"):
                     stripped = text.rstrip()
-                    self._trailing_spaces[path], text = text[len(stripped) :], stripped
+                    self._trailing_spaces[path] = text[len(stripped) :]
+                    text = stripped
                 for index, piece in enumerate(text.split("**")):
                     strong = strong if not index else not strong
                     if piece:
@@ -319,7 +324,8 @@ class ParagraphEditor(QTextEdit):
 
         Block characters that would form template syntax.
         """
-        key, cursor = event.key(), self.textCursor()
+        key = event.key()
+        cursor = self.textCursor()
         if key in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not event.modifiers() & Qt.KeyboardModifier.ControlModifier:
             self._split_at_cursor()
         elif key == Qt.Key.Key_Backspace and cursor.atStart() and not cursor.hasSelection():
@@ -340,7 +346,8 @@ class ParagraphEditor(QTextEdit):
 
     def createMimeDataFromSelection(self) -> QMimeData:
         """Copy the selection as plain text, and as template source for pasting within the editor."""
-        data, cursor = QMimeData(), self.textCursor()
+        data = QMimeData()
+        cursor = self.textCursor()
         selection = list(self._iter_chars())[cursor.selectionStart() : cursor.selectionEnd()]
         raws = [
             char if char != OBJECT_CHAR else str(char_format.property(RAW) or "") for char, char_format in selection
@@ -434,7 +441,8 @@ class ParagraphEditor(QTextEdit):
 
     def _on_text_changed(self) -> None:
         if self._hint and not self.is_hint():
-            self._hint, self._is_faint = "", False
+            self._hint = ""
+            self._is_faint = False
             self._restyle()
         self.typed.emit()
 
@@ -462,7 +470,8 @@ class _SourceSerializer:
     """Convert edited characters to template source, putting conditional text into the displayed case."""
 
     def __init__(self, chars: list[tuple[str, QTextCharFormat]], tails: Mapping[str, str]) -> None:
-        self._chars, self._trailing_spaces = chars, tails
+        self._chars = chars
+        self._trailing_spaces = tails
         self._position = 0
 
     def serialize(self, path: str, nodes: Sequence[TemplateNode]) -> str:
@@ -472,21 +481,25 @@ class _SourceSerializer:
         out = ""
         while self._position < len(self._chars):
             char, char_format = self._chars[self._position]
-            char_path, is_strong = str(char_format.property(PASSAGE_PATH) or _ROOT), bool(char_format.property(STRONG))
+            char_path = str(char_format.property(PASSAGE_PATH) or _ROOT)
+            is_strong = bool(char_format.property(STRONG))
             if char_path == path:
                 choice = char_format.property(CHOICE) if char == OBJECT_CHAR else None
                 if choice is not None and choice >= 0:
                     if strong and not is_strong:
-                        out, strong = out + "**", False
+                        out = out + "**"
+                        strong = False
                     out += _serialize_node(nodes[choice])
                 else:
                     if is_strong != strong:
-                        out, strong = out + "**", is_strong
+                        out = out + "**"
+                        strong = is_strong
                     out += str(char_format.property(RAW) or "") if char == OBJECT_CHAR else _normalize_newline(char)
                 self._position += 1
             elif char_path.startswith(path + "/"):
                 if strong and not is_strong:
-                    out, strong = out + "**", False
+                    out = out + "**"
+                    strong = False
                 rank, active_index = map(int, char_path[len(path) + 1 :].split("/")[0].split("."))
                 passage = nodes[rank]
                 assert isinstance(passage, TemplateConditionalNode)
@@ -502,7 +515,8 @@ class _SourceSerializer:
                 break
         is_next_strong = self._position < len(self._chars) and bool(self._chars[self._position][1].property(STRONG))
         if strong and not is_next_strong:
-            out, strong = out + "**", False
+            out = out + "**"
+            strong = False
         return out + self._trailing_spaces.get(path, ""), strong
 
 

@@ -75,11 +75,17 @@ from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 _LINE_HEIGHT = 130  # per cent
 _MAX_IMAGE_WIDTH = 480
-_GAP, _INDENT, _LABEL_WIDTH, _DATE_WIDTH = 10, 28, 144, 100
+_GAP = 10
+_INDENT = 28
+_LABEL_WIDTH = 144
+_DATE_WIDTH = 100
 _BOLD = re.compile(r"<b>(.*?)</b>", re.S)
 _SCROLL_KEYS = (Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_PageUp, Qt.Key.Key_PageDown)
-_NARROW_WIDTH, _MAX_NARROW_COLUMNS = 420, 3
-_MAX_WIDTH, _MAX_TILE_WIDTH = 760, 240  # two tiles stand side by side on a small window
+_NARROW_WIDTH = 420
+_MAX_NARROW_COLUMNS = 3
+# two tiles stand side by side on a small window
+_MAX_WIDTH = 760
+_MAX_TILE_WIDTH = 240
 _SCROLL_MARGIN = 48  # pixels kept visible above and below a change
 PAUSE_MS = 150
 PREVIEW_HEADER_HEIGHT = 49  # pixels
@@ -416,8 +422,10 @@ class EmailPreview(ScrollColumn):
         self.subject = label("", "sub", wrap=True)
         self.edit = icon_button("edit", _("Edit the text"), on=self.edit_requested.emit)
         self._avatar = Avatar("", 36)
-        self._sender, self._from = ElidedLabel("", "strong"), ElidedLabel("", "small")
-        self._reader, self._to = ElidedLabel("", "strong"), ElidedLabel("", "small")
+        self._sender = ElidedLabel("", "strong")
+        self._from = ElidedLabel("", "small")
+        self._reader = ElidedLabel("", "strong")
+        self._to = ElidedLabel("", "small")
         self._files = FlowLayout(spacing=8)
         self._files_box = wrap_layout(self._files)
         self.text = EmailBodyView()
@@ -449,7 +457,8 @@ class EmailPreview(ScrollColumn):
 
     def show_letter(self, letter: Letter, addressee: Addressee) -> None:
         """Show a recipient's e-mail from the top, or scroll to the first change if only the body changed."""
-        previous_header, before = (self._to.whole_text(), self.subject.text()), self.text.toPlainText()
+        previous_header = (self._to.whole_text(), self.subject.text())
+        before = self.text.toPlainText()
         self.subject.setText(letter.subject)
         self._reader.setText(addressee.addressed_to or addressee.person or addressee.name)
         self._to.setText(addressee.email)
@@ -555,7 +564,8 @@ class MailPreviewPane(QFrame):
         self._context = context
         self._request: MailPreviewRequest | None = None
         self._pdf_party_id = 0  # recipient whose letter is in the PDF view
-        self.name, self.position_label = ElidedLabel("", "strong"), label("", "small")
+        self.name = ElidedLabel("", "strong")
+        self.position_label = label("", "small")
         self.versions = TextVariantSelector()
         self.options = icon_button("settings", _("Text, attachments, checks"), kind="secondary")
         self.options.setCheckable(True)
@@ -565,7 +575,8 @@ class MailPreviewPane(QFrame):
         following = icon_button(
             "right", _("Next recipient"), on=lambda: self.stepped.emit(1), repeatable=True, key="Alt+→"
         )
-        self._inline_layout, self._second_row_layout = row(self.versions), row(None, margins=(12, 0, 16, 8))
+        self._inline_layout = row(self.versions)
+        self._second_row_layout = row(None, margins=(12, 0, 16, 8))
         self._second_row = wrap_layout(self._second_row_layout)
         self._second_row.setProperty("panel", "surface")
         self._second_row.hide()
@@ -588,10 +599,12 @@ class MailPreviewPane(QFrame):
         self.fault = ResultStrip("bad", "")
         self.change = button(_("Edit the text"), "link", icon="edit", on=self._on_fix_clicked)
         self.fault.add_action(self.change)
-        self._obstacle, self._remedy = "", ObstacleSource.TEXT
+        self._obstacle = ""
+        self._remedy = ObstacleSource.TEXT
         self.mail = EmailPreview()
         self.pages = PdfPreview(context.runner, has_bar=False)
-        self._attached, self._page = ElidedLabel("", "strong"), label("", "small")
+        self._attached = ElidedLabel("", "strong")
+        self._page = label("", "small")
         self._back = button(_("Back to the message"), "link", icon="back", on=self.close_attachment)
         self._bar = wrap_layout(
             row(
@@ -640,7 +653,8 @@ class MailPreviewPane(QFrame):
 
     def show_obstacle(self, text: str, remedy: ObstacleSource = ObstacleSource.TEXT) -> None:
         """Show above the preview what blocks sending or is missing, with a button to fix it."""
-        self._obstacle, self._remedy = text, remedy
+        self._obstacle = text
+        self._remedy = remedy
         self.change.setText(_(_REMEDY_LABELS[remedy]))
         self.fault.set_result("warn", text)
 
@@ -703,7 +717,8 @@ class MailPreviewPane(QFrame):
                 lane="files",
             ).hide_progress()
         elif preview.pages:
-            party_id, before = preview.request.addressee.party_id, self._pdf_party_id
+            party_id = preview.request.addressee.party_id
+            before = self._pdf_party_id
             self._show_pages(preview.pages, self.pages.page if party_id == before else preview.request.text.page)
             self._pdf_party_id = party_id
 

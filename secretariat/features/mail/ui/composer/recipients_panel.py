@@ -43,8 +43,12 @@ from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
 
-_WIDTHS, _WIDTHS_WITH_DETAIL = (300, 392), (392, 408)  # (narrow window, wide window)
-_SEARCH, _ADD_MEMBER, _EXCLUDED = 1, 2, 3
+# (narrow window, wide window)
+_WIDTHS = (300, 392)
+_WIDTHS_WITH_DETAIL = (392, 408)
+_SEARCH = 1
+_ADD_MEMBER = 2
+_EXCLUDED = 3
 
 
 def format_channels(channels: DeliveryChannels) -> str:
@@ -179,7 +183,8 @@ class RecipientsPanel(QFrame):
         super().__init__()
         self.setProperty("panel", "surface")
         self._recipients = recipients
-        self._detail_title, self._is_narrow = "", False
+        self._detail_title = ""
+        self._is_narrow = False
         self.add = button(_("Add"), "link", icon="plus", on=self.open_member_picker)
         self._head = wrap_layout(row(label(_("Recipients"), "sub"), None, self.add, margins=(16, 10, 12, 0)))
         self.chips = ChipBar()
@@ -318,7 +323,8 @@ class RecipientsPanel(QFrame):
         test: Callable[[ComposerRecipient], bool],
         channel_filter: Callable[[ComposerRecipient], bool] | None = None,
     ) -> None:
-        table, before = self.table, self.table.current_row()
+        table = self.table
+        before = self.table.current_row()
         table.blockSignals(True)  # avoid reporting an empty selection in between
         table.rows_model().set_filter("way", channel_filter)
         table.rows_model().set_filter("who", test)

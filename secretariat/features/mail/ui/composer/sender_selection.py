@@ -35,7 +35,8 @@ class SenderSettings:
     """List the available senders and remember the chosen one."""
 
     def __init__(self, context: UiContext) -> None:
-        self._settings, self._storage = context.settings, context.opened.mail_accounts
+        self._settings = context.settings
+        self._storage = context.opened.mail_accounts
         self.association: AssociationDetail | None = None
         self._without_password: tuple[MailAccount, ...] = ()
 

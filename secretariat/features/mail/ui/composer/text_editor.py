@@ -80,7 +80,8 @@ class ConditionalTextLegend(QWidget):
 
     def paintEvent(self, _event: QPaintEvent) -> None:
         """Paint "abc" with the dotted underline that marks conditional text."""
-        look, painter = theme.current(), QPainter(self)
+        look = theme.current()
+        painter = QPainter(self)
         painter.setFont(look.font("body"))
         painter.setPen(look.color("text"))
         painter.drawText(self.rect(), int(Qt.AlignmentFlag.AlignHCenter), "abc")
@@ -106,7 +107,8 @@ class ComposerTextEditor(QFrame):
     def __init__(self) -> None:
         super().__init__()
         self.setProperty("panel", "surface")
-        self.fields, self.body_editor = MergeFieldList(), LetterTemplateEditor()
+        self.fields = MergeFieldList()
+        self.body_editor = LetterTemplateEditor()
         self.subject = with_accessible_name(ParagraphEditor(), _("Subject"))
         self.field_search = SearchField(_("Insert…"), key="/")
         self.field_search.searched.connect(self.fields.apply_filter)

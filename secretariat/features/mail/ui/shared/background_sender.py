@@ -25,7 +25,8 @@ if TYPE_CHECKING:
     from secretariat.features.mail.rows import DeliveryResult, MailingRow
     from secretariat.ui.context import UiContext
 
-_MAX_WAIT_S, _RETRY_S = 3_600, 60
+_MAX_WAIT_S = 3_600
+_RETRY_S = 60
 _RESUME_CHECK_MS = 500
 
 
@@ -171,7 +172,9 @@ class BackgroundMailSender(QObject):
                 action=_("Sign in again"),
                 on_action=partial(self._context.go_to, MailAccountRoute()),
             )
-        self.halt, self.halt_detail, self.until = result.halt, result.halt_detail, result.until
+        self.halt = result.halt
+        self.halt_detail = result.halt_detail
+        self.until = result.until
         if result.halt is not None and result.halt.value == "network":
             self._offline_since = self._offline_since or self.now()
         if result.until is not None:

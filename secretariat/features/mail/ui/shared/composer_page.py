@@ -55,7 +55,8 @@ from secretariat.ui.widgets.basic_controls import KeyCap, button, column, divide
 from secretariat.ui.widgets.charts import Legend
 
 _DEBOUNCE_MS = 150
-_MAX_COUNTED, _MAX_NAMED = 500, 60
+_MAX_COUNTED = 500
+_MAX_NAMED = 60
 FOOT_HEIGHT = 63
 NARROW_COMPOSER_WIDTH = 1100
 
@@ -102,7 +103,8 @@ class MailValidator(QObject):
 
     def __init__(self, context: UiContext, on_done: Callable[[MailValidationResult], object], parent: QObject) -> None:
         super().__init__(parent)
-        self._context, self._on_done = context, on_done
+        self._context = context
+        self._on_done = on_done
         self._job: Job | None = None
         self._text: Correspondence | None = None
 
@@ -154,9 +156,12 @@ class LetterPageCounter(QObject):
 
     def schedule(self, text: Correspondence, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
         """Schedule a page count, unless the inputs are unchanged."""
-        request, before = (text, tuple(addressees), tuple(keys)), self._request
+        request = (text, tuple(addressees), tuple(keys))
+        before = self._request
         if before is None or text is not before[0] or request[1:] != before[1:]:
-            self._request, self.pages, self.longer = request, 0, ()
+            self._request = request
+            self.pages = 0
+            self.longer = ()
             self._debounce.start()
 
     def _start(self) -> None:
@@ -164,7 +169,8 @@ class LetterPageCounter(QObject):
         if request is not None and 0 < len(request[1]) <= _MAX_COUNTED:
 
             def count(_progress: Progress) -> tuple[object, int, tuple[str, ...]]:
-                pages, letters = count_letter_pages(*request), len(request[1])
+                pages = count_letter_pages(*request)
+                letters = len(request[1])
                 return (
                     request,
                     pages,
@@ -216,12 +222,12 @@ class BaseComposerPage(Page):
         self.context = context
         self.correspondence: Correspondence | None = None
         self.validation: MailValidationResult | None = None
-        self.recipients, self.senders = RecipientSelection(), SenderSettings(context)
-        self.message, self.foot = MailPreviewPane(context), ComposerFooter()
-        self.validator, self.page_counter = (
-            MailValidator(context, self._on_validated, self),
-            LetterPageCounter(context, self),
-        )
+        self.recipients = RecipientSelection()
+        self.senders = SenderSettings(context)
+        self.message = MailPreviewPane(context)
+        self.foot = ComposerFooter()
+        self.validator = MailValidator(context, self._on_validated, self)
+        self.page_counter = LetterPageCounter(context, self)
         self.sending = ComposerSendActions(self)
         self.message.stepped.connect(self.step)
         self.message.sender_details_requested.connect(self.ask_sender_details)
@@ -360,7 +366,8 @@ class BaseComposerPage(Page):
 
     def refresh_summary(self) -> None:
         """Update the variants, counts and preview after the recipients or options changed."""
-        text, selected = self.correspondence, self.recipients.selected()
+        text = self.correspondence
+        selected = self.recipients.selected()
         if text is None:
             return
         versions = self.validation.versions if self.validation is not None else {}
@@ -408,7 +415,8 @@ class BaseComposerPage(Page):
 
     def refresh_preview(self) -> None:
         """Preview the current recipient's message."""
-        reader, text = self.current_recipient(), self.correspondence
+        reader = self.current_recipient()
+        text = self.correspondence
         selected = self.recipients.selected()
         if text is None or reader is None or not selected:
             self.message.show_position("", 0, 0)
@@ -473,7 +481,8 @@ class ComposerSendActions(QObject):
 
     def __init__(self, page: BaseComposerPage) -> None:
         super().__init__(page)
-        self._page, self._context = page, page.context
+        self._page = page
+        self._context = page.context
         self._job: Job | None = None
 
     @property
@@ -482,10 +491,14 @@ class ComposerSendActions(QObject):
 
     def send_test(self) -> None:
         """Send the previewed message to the sender's own address."""
-        page, text, reader = self._page, self._page.correspondence, self._page.current_recipient()
+        page = self._page
+        text = self._page.correspondence
+        reader = self._page.current_recipient()
         if text is None or reader is None or self._job is not None or not self._ensure_sender(self.send_test):
             return
-        app, keys, sender = self._context.opened, page.enclosure_keys(), page.senders.sender().key
+        app = self._context.opened
+        keys = page.enclosure_keys()
+        sender = page.senders.sender().key
         group = page.recipients.list_sharing(reader, by_email=True)
         self._start_job(
             lambda _p: send_test_email(app, text, *group, enclosures=keys, sender=sender), self._on_test_sent
@@ -498,7 +511,9 @@ class ComposerSendActions(QObject):
 
     def preview_proof(self) -> None:
         """Open a print preview of the letters without recording anything as sent."""
-        page, text, keys = self._page, self._page.correspondence, self._page.enclosure_keys()
+        page = self._page
+        text = self._page.correspondence
+        keys = self._page.enclosure_keys()
         addressees = [page.recipients.build_addressee(recipient) for recipient in page.list_proof_recipients()]
         if text is not None and addressees:
             preview_print(
@@ -514,7 +529,8 @@ class ComposerSendActions(QObject):
 
     def send(self) -> None:
         """Queue the mailing in the outbox and open its letters in the print preview."""
-        page, text = self._page, self._page.correspondence
+        page = self._page
+        text = self._page.correspondence
         channels_by_party = {
             recipient.id: page.recipients.get_channels(recipient) for recipient in page.recipients.selected()
         }
@@ -536,7 +552,9 @@ class ComposerSendActions(QObject):
         emails, letters = page.count_messages()
         if emails and not self._ensure_sender(self.send):
             return
-        app, keys, sender = self._context.opened, page.enclosure_keys(), page.senders.sender().key
+        app = self._context.opened
+        keys = page.enclosure_keys()
+        sender = page.senders.sender().key
         has_drafts = bool(emails) and not sender
         folder = (page.senders.folder or ask_folder(page, _("Folder for the drafts"))) if has_drafts else None
         if has_drafts and folder is None:
@@ -600,7 +618,8 @@ class ComposerSendActions(QObject):
         self, title: str, emails: int, letters: int, drafts: list[Path], mailing_id: int, pages: bytes
     ) -> None:
         """Leave the page, preview the letters and show a countdown notice that can withdraw the mailing."""
-        context, reopen = self._context, self._page.leave_after_sending(mailing_id)
+        context = self._context
+        reopen = self._page.leave_after_sending(mailing_id)
         preview = show_pdf(context, self._page.window(), title, f"{title}.pdf", pages) if pages else None
 
         def text_at(seconds: int) -> str:
@@ -620,7 +639,8 @@ class ComposerSendActions(QObject):
 
     def _withdraw(self, mailing_id: int, reopen: Callable[[], object], preview: PrintPreview | None) -> None:
         """Withdraw the mailing and reopen its draft."""
-        app, context = self._context.opened, self._context
+        app = self._context.opened
+        context = self._context
         if preview is not None and isValid(preview):
             preview.reject()
 

@@ -43,7 +43,8 @@ def count_not_withdrawn(counts: Mapping[MessageState, int]) -> int:
 
 def build_status_pill(row: MailingRow) -> PillSpec:
     """Build the status pill of a mailing. States that need user action take priority."""
-    to_redo, drafted = row.count(NEEDS_REVIEW_STATES), row.count((MessageState.DRAFTED,))
+    to_redo = row.count(NEEDS_REVIEW_STATES)
+    drafted = row.count((MessageState.DRAFTED,))
     printed = row.count((MessageState.PRINTED,))
     if to_redo:
         return PillSpec(text=ngettext("{count} to check", "{count} to check", to_redo), tone="bad", sign="act")
@@ -144,7 +145,8 @@ def get_channel_icon(message: MessageRow) -> str:
 
 def format_delivery_status(message: MessageRow, local: ToLocalTime, today: date) -> str:
     """Describe the delivery status of a message in one line."""
-    state, changed_at = message.state, local(message.state_at)
+    state = message.state
+    changed_at = local(message.state_at)
     day = format_day_and_month(message.sent_on or changed_at.date(), today)
     if state in NEEDS_REVIEW_STATES:
         return (

@@ -28,7 +28,8 @@ from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEdit
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, icon_button, label, row
 from secretariat.ui.widgets.layout_containers import ScrollColumn
 
-_POPUP_WIDTH, _POPUP_GAP = 400, 6
+_POPUP_WIDTH = 400
+_POPUP_GAP = 6
 _FOCUS_STEPS = {Qt.Key.Key_Tab: 1, Qt.Key.Key_Backtab: -1, Qt.Key.Key_Return: 0, Qt.Key.Key_Enter: 0}
 _GAP = "\n\n"
 _EMPTY = "…"  # stands in for a new paragraph, which would vanish if empty
@@ -67,7 +68,8 @@ class EditorPopup(QFrame):
         # let each field fit its text first
         QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
         self.adjustSize()
-        bounds, position = self._window.rect(), self._window.mapFromGlobal(anchor.topLeft())
+        bounds = self._window.rect()
+        position = self._window.mapFromGlobal(anchor.topLeft())
         top = position.y() + anchor.height() + _POPUP_GAP
         if top + self.height() > bounds.height():
             top = max(0, position.y() - _POPUP_GAP - self.height())
@@ -148,7 +150,8 @@ class ConditionalCasesPopup(EditorPopup):
 
     def closeEvent(self, event: Any) -> None:
         """Emit ``changed`` for each edited branch and give the focus back."""
-        fields, self.fields = self.fields, []
+        fields = self.fields
+        self.fields = []
         had_focus = self.isAncestorOf(QApplication.focusWidget() or self.window())
         for path, before, field in fields:
             if field.source() != before:
@@ -172,7 +175,8 @@ def _find_passage(nodes: Sequence[TemplateNode], path: str) -> TemplateCondition
         rank, index = map(int, step.split("."))
         passage = nodes[rank]
         assert isinstance(passage, TemplateConditionalNode)
-        innermost, nodes = passage, passage.cases[index].body
+        innermost = passage
+        nodes = passage.cases[index].body
     assert innermost is not None
     return innermost
 
@@ -235,7 +239,8 @@ class LetterTemplateEditor(ScrollColumn):
 
     def __init__(self, parent: QWidget | None = None, *, is_small: bool = False) -> None:
         """Build the editor; with ``is_small`` it fits its height to the text, for use in a form."""
-        self._is_small, self.surface = is_small, QFrame()
+        self._is_small = is_small
+        self.surface = QFrame()
         super().__init__(self.surface, parent)
         self.surface.setProperty("panel", "surface")
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
@@ -267,7 +272,8 @@ class LetterTemplateEditor(ScrollColumn):
 
     def set_merge_values(self, values: Mapping[str, Any], people: Sequence[Mapping[str, Any]] = ()) -> None:
         """Set the merge values of the previewed recipient, and of all ``people`` for counts (« 25 sur 182 »)."""
-        self._values, self._people = values, people
+        self._values = values
+        self._people = people
         self.menu.set_hints({name: str(value) for name, value in values.items() if not isinstance(value, bool)})
         if self._paragraph_rows:
             self._rebuild_rows(self._build_source(), self._current)
@@ -313,7 +319,8 @@ class LetterTemplateEditor(ScrollColumn):
 
         If the cursor is in the salutation, the paragraph goes above the closing paragraph.
         """
-        row, editors = self._paragraph_rows[self._current], self.editors()
+        row = self._paragraph_rows[self._current]
+        editors = self.editors()
         is_salutation = len(editors) > 1 and row.text is editors[0]
         if is_salutation:
             row = next(other for other in self._paragraph_rows if other.text is editors[-1])
@@ -321,7 +328,8 @@ class LetterTemplateEditor(ScrollColumn):
         if is_salutation:
             after = row.source() + after
         elif row.text is None or not row.text.is_hint():
-            before, rank = before + row.source(), rank + 1
+            before = before + row.source()
+            rank = rank + 1
         new_source = _GAP.join(filter(None, (before.rstrip(), text, after.lstrip())))
         self._apply_source(new_source, rank, _END)
 
@@ -473,7 +481,8 @@ class LetterTemplateEditor(ScrollColumn):
             return False
         undo_stack = [*self._undo_stack, (self._last_source, self._current)]
         for number, line in enumerate(lines, start=1):
-            text, data = self._paragraph_rows[self._current].text, QMimeData()
+            text = self._paragraph_rows[self._current].text
+            data = QMimeData()
             assert text is not None
             data.setText(f"{line} ")
             text.insertFromMimeData(data)
@@ -484,7 +493,8 @@ class LetterTemplateEditor(ScrollColumn):
 
     def _move_across_paragraphs(self, event: QKeyEvent) -> bool:
         """Apply page and document navigation keys to the whole letter; return whether the key was one."""
-        editors, current = self.editors(), self._paragraph_rows[self._current].text
+        editors = self.editors()
+        current = self._paragraph_rows[self._current].text
         step = next((step for keys, step in _PARAGRAPH_STEPS.items() if event.matches(keys)), 0)
         if step and current is not None:
             text = editors[min(max(0, editors.index(current) + step), len(editors) - 1)]

@@ -42,7 +42,8 @@ from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
-_MESSAGE_SIZE, _NAV_WIDTH = QSize(980, 680), 232
+_MESSAGE_SIZE = QSize(980, 680)
+_NAV_WIDTH = 232
 _PDF = "application/pdf"
 _LIST_SIZE = QSize(1028, 680)  # wide enough for a message dialog opened on top
 
@@ -86,12 +87,14 @@ class SentMessageDialog(ModalDialog):
 
     def _add_tracking_field(self, message: MessageRow) -> None:
         """Add the tracking number field, which is saved when editing ends or the dialog closes."""
-        context, field = self._context, self.tracking
+        context = self._context
+        field = self.tracking
 
         def save_number() -> None:
             if field.isModified():
                 field.setModified(False)
-                app, number = context.opened, field.text()
+                app = context.opened
+                number = field.text()
                 act(context, lambda _progress: app.outbox.record_tracking(message.id, number))
 
         field.setText(message.reply)
@@ -147,7 +150,8 @@ class SentMessageDialog(ModalDialog):
 
     @needs(Permission.COMMON)
     def _withdraw_letter(self, message: MessageRow) -> None:
-        context, title = self._context, _("Do not post the letter to {name}?", name=message.name)
+        context = self._context
+        title = _("Do not post the letter to {name}?", name=message.name)
         if context.ask(
             self, title, _("The letter will be marked as not sent. You can write another."), verb=_("Do not post it")
         ):

@@ -40,7 +40,8 @@ _AVAILABLE_CHANNELS = {
 }
 _REMOVED_BY_USER: Reason = (N_("Unticked by you"), {})
 _NO_ADDRESS: Reason = (N_("Neither e-mail nor postal address"), {})
-_MAX_NAMES, _MAX_REASONS = 3, 4
+_MAX_NAMES = 3
+_MAX_REASONS = 4
 
 
 class ExclusionRemedy(TextChoices):
@@ -125,7 +126,8 @@ class RecipientSelection:
 
     def restore(self, draft: Mapping[str, Any]) -> None:
         """Restore the changes saved by ``to_draft``."""
-        self._removed, self._included = set(draft.get("removed", ())), set(draft.get("included", ()))
+        self._removed = set(draft.get("removed", ()))
+        self._included = set(draft.get("included", ()))
         channels = draft.get("ways", {})
         self._channels = {int(party_id): tuple(map(Channel, values)) for party_id, values in channels.items()}
         self._status_cache.clear()
@@ -144,7 +146,8 @@ class RecipientSelection:
         return status
 
     def _compute_exclusion(self, recipient: ComposerRecipient, channels: DeliveryChannels) -> RecipientExclusion | None:
-        addressee, party_id = recipient.addressee, recipient.id
+        addressee = recipient.addressee
+        party_id = recipient.id
         if addressee.exclusion_reason is not None and party_id not in self._included:
             return RecipientExclusion(
                 recipient,
@@ -226,7 +229,8 @@ class RecipientSelection:
 
     def get_next_channels(self, recipient: ComposerRecipient) -> DeliveryChannels:
         """Return the recipient's channel option after the current one, wrapping around."""
-        options, current = self.list_channel_options(recipient), self.get_channels(recipient)
+        options = self.list_channel_options(recipient)
+        current = self.get_channels(recipient)
         return options[(options.index(current) + 1) % len(options)] if current in options else options[0]
 
     def gets_email(self, recipient: ComposerRecipient) -> bool:
@@ -234,7 +238,8 @@ class RecipientSelection:
 
     def group_deliveries(self) -> tuple[list[list[Addressee]], list[list[Addressee]]]:
         """Return the selected addressees grouped as they are sent: (by e-mail, by envelope)."""
-        emails, letters = list[Addressee](), list[Addressee]()
+        emails = list[Addressee]()
+        letters = list[Addressee]()
         for recipient in self.selected():
             addressee = recipient.addressee
             for channel in self.get_channels(recipient):

@@ -74,7 +74,8 @@ def save_final_attendance(
             presence=presence,
             votes=elector.votes if elector else 0,
         )
-        row.presence, row.represented_by = presence, represented_by
+        row.presence = presence
+        row.represented_by = represented_by
         if presence is not AttendanceStatus.REPRESENTED and arrivals[party_id].person and meeting.kind in ASSEMBLIES:
             row.organisation = arrivals[party_id].person
         unit.add(row)
@@ -95,7 +96,8 @@ def change_officers(
     last vote was opened.
     """
     live_meeting.tellers = command.tellers.strip()
-    former, requested = queries.load_meeting_officers(unit.session, live_meeting)[-1], _build_officers(command)
+    former = queries.load_meeting_officers(unit.session, live_meeting)[-1]
+    requested = _build_officers(command)
     record = next(reversed(queries.load_officer_handovers(unit.session, live_meeting.meeting_id)), live_meeting)
     assert former.since is not None
     is_used = voted_at is not None and voted_at >= former.since
@@ -135,7 +137,8 @@ def _build_officers(command: OpenLiveMeeting) -> MeetingOfficers:
 
 
 def _write_officers(record: LiveMeeting | OfficerHandover, officers: MeetingOfficers) -> None:
-    record.chair_id, record.chaired_by = officers.chair_id, officers.chaired_by
+    record.chair_id = officers.chair_id
+    record.chaired_by = officers.chaired_by
     record.secretary = officers.secretary
 
 

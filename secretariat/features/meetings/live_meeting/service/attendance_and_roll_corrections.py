@@ -183,7 +183,8 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
                 former_reasons=tuple((message, values) for message, values in line.reasons),
             )
             line.history = [*(line.history or ()), change.to_json()]
-            line.may_vote, line.votes = command.may_vote, change.votes
+            line.may_vote = command.may_vote
+            line.votes = change.votes
             note = find_guardian_note(line.reasons)
             reasons = [] if command.may_vote else [[command.reason.strip(), {}]]
             line.reasons = reasons if note is None else [*reasons, list(note)]

@@ -87,7 +87,8 @@ class ProxiesService(LiveMeetingServiceBase):
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = lock_meeting(unit, proxy.meeting_id)
             _check_proxies_editable(unit, meeting)
-            giver, holder = unit.get(Party, proxy.giver_id).name, unit.get(Party, holder_id).name
+            giver = unit.get(Party, proxy.giver_id).name
+            holder = unit.get(Party, holder_id).name
             unit.label(N_("Proxy of {name} given to {holder}"), name=giver, holder=holder)
             before = next(row for row in self._load_proxies_detail(unit, meeting).rows if row.id == proxy_id)
             if before.standing not in ASSIGNABLE_STATUSES:

@@ -36,7 +36,8 @@ class LiveMeetingServiceBase(MeetingsServiceBase):
     """Provide the loading and checks that the services of a live meeting share."""
 
     def _load_live_detail(self, unit: ReadUnit, meeting: Meeting, *, reads_codes: bool = True) -> LiveMeetingDetail:
-        now, today = self._store.clock.now(), self._today(unit)
+        now = self._store.clock.now()
+        today = self._today(unit)
         detail = queries.load_live_meeting_detail(unit.session, meeting, now=now, today=today, reads_codes=reads_codes)
         if not detail.statutes.quorum_counts_advance:
             return detail

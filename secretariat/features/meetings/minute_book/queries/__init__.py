@@ -31,10 +31,8 @@ from secretariat.features.meetings.models import Meeting
 
 SERIES = "register"
 # The content holds the whole record of a meeting, so it is loaded only for verification.
-_SEALS, _SIGNED = (
-    select(Seal).options(defer(Seal.content)),
-    select(SignedDocument).options(defer(SignedDocument.content)),
-)
+_SEALS = select(Seal).options(defer(Seal.content))
+_SIGNED = select(SignedDocument).options(defer(SignedDocument.content))
 
 
 def load_seal_rows(session: Session, meeting_id: int | None = None) -> tuple[SealRow, ...]:
@@ -114,7 +112,8 @@ def load_current_documents(session: Session, meeting: Meeting) -> tuple[SignedDo
 
 def find_latest_fingerprint(session: Session) -> FingerprintEvidence | None:
     """Return the fingerprint of the last signature or seal, which covers all earlier ones, or None."""
-    seal, signed = find_last_seal(session), find_last_signed_document(session)
+    seal = find_last_seal(session)
+    signed = find_last_signed_document(session)
     if signed is not None and signed.after_seal == (seal.number if seal else 0):
         reference = session.scalar(select(Meeting.reference).where(Meeting.id == signed.meeting_id)) or ""
         return copy_fields(
@@ -136,7 +135,8 @@ def record_latest_fingerprint(store: Store, *, reset: bool = False) -> None:
     """
     with suppress(OSError, InfrastructureError):
         with store.read() as unit:
-            last, file = find_latest_fingerprint(unit.session), _get_log_path(unit.session)
+            last = find_latest_fingerprint(unit.session)
+            file = _get_log_path(unit.session)
             before = [] if reset or last is None else load_recorded_fingerprints(unit.session)
         if reset:
             file.unlink(missing_ok=True)

@@ -88,7 +88,8 @@ def load_references_in_correction(session: Session) -> tuple[str, ...]:
 
 def load_undone_fingerprints(session: Session) -> set[str]:
     """Return the fingerprints of the signatures that were undone, as earlier program versions allowed."""
-    change, table = journal_change.c, SignedDocument.__tablename__
+    change = journal_change.c
+    table = SignedDocument.__tablename__
     entries = session.scalars(select(change.entry_id).where(change.table_name == table, change.operation == "delete"))
     row_changes = (row_change for entry_id in entries.all() for row_change in load_row_changes(session, entry_id))
     return {

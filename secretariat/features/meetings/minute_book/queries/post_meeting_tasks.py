@@ -81,7 +81,8 @@ def load_sent_minutes(session: Session, meeting: Meeting, today: date) -> Mappin
 
 def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime, today: date) -> PostMeetingTasks:
     """Load the tasks left after a meeting: declaration, rule updates and mailing."""
-    day, facts = meeting.held_on, load_meeting_facts(session, meeting, now=now, today=today)
+    day = meeting.held_on
+    facts = load_meeting_facts(session, meeting, now=now, today=today)
     change = load_officers_change(session, day - timedelta(days=1), day)
     amending = load_adopted_resolutions(session, meeting, AgendaSubject.STATUTES) if meeting.kind in ASSEMBLIES else []
     moves_head_office = bool(load_adopted_resolutions(session, meeting, AgendaSubject.HEAD_OFFICE))

@@ -137,7 +137,8 @@ def _add_last_holders(proxies: list[dict[str, Any]], assignments: list[dict[str,
             key=lambda assignment: (assignment["at"], assignment["id"]),
             default={"holder_id": None, "at": None},
         )
-        row["assigned_id"], row["assigned_at"] = last["holder_id"], last["at"]
+        row["assigned_id"] = last["holder_id"]
+        row["assigned_at"] = last["at"]
 
 
 def _add_former_vote_columns(resolutions: list[dict[str, Any]], counts: list[dict[str, Any]]) -> None:
@@ -178,7 +179,8 @@ MAX_ANNEX_BYTES = 8 * 1024 * 1024
 
 def load_embedded_annexes(session: Session, meeting_id: int) -> tuple[EmbeddedFile, ...]:
     """Load the annex files to embed in the minutes, in order, skipping those over the size budget."""
-    files, remaining_bytes = [], MAX_ANNEX_BYTES
+    files = []
+    remaining_bytes = MAX_ANNEX_BYTES
     for annex in load_annexes(session, meeting_id):
         content = load_attachment_content(session, annex.digest) if annex.digest else b""
         if 0 < len(content) <= remaining_bytes:

@@ -180,7 +180,8 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
     def print_minute_book(self, target: Target) -> int:
         """Write the index of the minute book, with fingerprints, as PDF; return the page count."""
         with self._store.read() as unit:
-            session, association = unit.session, association_queries.load_association_detail(unit.session)
+            session = unit.session
+            association = association_queries.load_association_detail(unit.session)
             listing = build_minute_book_listing(
                 association,
                 association_queries.load_logo(session),

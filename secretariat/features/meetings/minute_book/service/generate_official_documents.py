@@ -149,13 +149,13 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         Raises ``MinutesNotFinishedError``.
         """
         with self._store.read() as unit:
-            session, meeting, today = unit.session, unit.get(Meeting, meeting_id), self._today(unit)
+            session = unit.session
+            meeting = unit.get(Meeting, meeting_id)
+            today = self._today(unit)
             check_minutes_finished(meeting)
-            day, draft, tasks = (
-                meeting.held_on,
-                load_minutes_draft(session, meeting, today),
-                self._load_tasks(unit, meeting),
-            )
+            day = meeting.held_on
+            draft = load_minutes_draft(session, meeting, today)
+            tasks = self._load_tasks(unit, meeting)
             files = [(file.name, file.content) for _label, file in self._load_signed_files(unit, meeting)]
             numbers = [resolution.number for resolution in load_adopted_resolutions(session, meeting)]
             if (extract := self._build_extract(unit, meeting, numbers, with_elections=True)) is not None:
@@ -204,7 +204,9 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         Recipients who already had the latest version are excluded. Raises ``MinutesNotFinishedError``.
         """
         with self._store.read() as unit:
-            session, meeting, today = unit.session, unit.get(Meeting, meeting_id), self._today(unit)
+            session = unit.session
+            meeting = unit.get(Meeting, meeting_id)
+            today = self._today(unit)
             check_minutes_finished(meeting)
             detail = self._load_detail(unit, meeting_id)
             documents = queries.load_current_documents(session, meeting)
@@ -239,8 +241,11 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
     def build_review_letters(self, meeting_id: int) -> MinutesLetters:
         """Build the mailing of draft minutes to be read over. Those of an assembly go to the board, if it is known."""
         with self._store.read() as unit:
-            session, meeting, today = unit.session, unit.get(Meeting, meeting_id), self._today(unit)
-            detail, rows = self._load_detail(unit, meeting_id), load_minutes_recipients(session, meeting, today)
+            session = unit.session
+            meeting = unit.get(Meeting, meeting_id)
+            today = self._today(unit)
+            detail = self._load_detail(unit, meeting_id)
+            rows = load_minutes_recipients(session, meeting, today)
             if meeting.kind in ASSEMBLIES:
                 board_ids = {
                     party_id
@@ -325,7 +330,8 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         name: str = "",
         quality: str = "",
     ) -> MinutesContent | None:
-        draft, facts = load_minutes_draft(unit.session, meeting, self._today(unit)), self._load_facts(unit, meeting)
+        draft = load_minutes_draft(unit.session, meeting, self._today(unit))
+        facts = self._load_facts(unit, meeting)
         resolutions = select_resolutions(facts, numbers)
         elections = [
             election

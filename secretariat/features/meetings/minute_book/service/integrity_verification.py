@@ -56,7 +56,8 @@ class MinuteBookVerificationActions(BaseService):
         with self._store.read() as unit:
             session = unit.session
             seals, signed = load_chain_links(session)
-            chain_links, broken = (*seals, *signed), _find_broken_link(session, seals, signed)
+            chain_links = (*seals, *signed)
+            broken = _find_broken_link(session, seals, signed)
             checks = [
                 *(
                     _compare_source(session, chain_links, name, fingerprints, progress)
@@ -155,10 +156,8 @@ def _format_unknown_fingerprint(session: Session, source_name: str, fingerprint:
 
 def _compare_local_log(session: Session, chain_links: Sequence[ChainLink]) -> Iterator[EvidenceCheck]:
     """Yield the first logged document that is missing, or else a confirmation and the undone ones."""
-    digest_by_fingerprint, logged = (
-        {link.fingerprint: link.pdf_digest for link in chain_links},
-        load_recorded_fingerprints(session),
-    )
+    digest_by_fingerprint = {link.fingerprint: link.pdf_digest for link in chain_links}
+    logged = load_recorded_fingerprints(session)
     gone = [entry for entry in logged if digest_by_fingerprint.get(entry.fingerprint) != entry.pdf_digest]
     undone = load_undone_fingerprints(session) - digest_by_fingerprint.keys() if gone else set()
     if lost := next((entry for entry in gone if entry.fingerprint not in undone), None):

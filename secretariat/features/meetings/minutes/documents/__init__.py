@@ -197,8 +197,10 @@ def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts, *, is_generated
 
     ``is_generated`` tells that the text, whose references were expanded for signing, came from the facts.
     """
-    meeting, stored = draft.meeting, draft.meeting.minutes.body
-    body, document = render_minutes(facts, stored), build_minutes_document(draft)
+    meeting = draft.meeting
+    stored = draft.meeting.minutes.body
+    body = render_minutes(facts, stored)
+    document = build_minutes_document(draft)
     openings = (build_opening_blocks(escape_fact(replace(facts, items=())))[0], *_FORMER_OPENINGS)
     is_generated = is_generated or is_linked_to_facts(facts, stored) or any(text in body for text in openings)
     if is_generated:
@@ -228,7 +230,8 @@ def _iter_advance_attendees(facts: MeetingFacts) -> Iterator[Attendee]:
 
 def build_minutes_signatories(facts: MeetingFacts) -> tuple[DocumentSignatory, ...]:
     """Return the meeting's chair and secretary as signatories; the secretary only if one is named."""
-    chair, secretary = facts.signing_chair, facts.signing_secretary
+    chair = facts.signing_chair
+    secretary = facts.signing_secretary
     first = DocumentSignatory(role=format_chair_title(chair), name=chair.text_with_office if chair else "")
     if secretary is None:
         return (first,)
@@ -261,7 +264,8 @@ def build_certified_extract(
     ``notes`` describe the source; ``name`` and ``quality`` identify the person certifying. ``rewordings`` holds the
     passages that were reworded before finishing, which the extract quotes.
     """
-    meeting, association = draft.meeting, draft.association
+    meeting = draft.meeting
+    association = draft.association
     blocks = [
         _(
             "Extract of the minutes {of_meeting} of {association}, held on {date}.",

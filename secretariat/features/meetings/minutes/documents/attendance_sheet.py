@@ -108,7 +108,9 @@ class _FilledAttendanceBuilder:
     def __init__(
         self, draft: MinutesDraft, detail: LiveMeetingDetail, timeline: AttendanceTimeline, opened_at: datetime
     ) -> None:
-        self._detail, self._timeline, self._opened_at = detail, timeline, opened_at
+        self._detail = detail
+        self._timeline = timeline
+        self._opened_at = opened_at
         self._opening = detail.snapshot(opened_at)
         self._members = [elector for elector in detail.electors if detail.is_counted(elector)]
         self._names = {elector.party_id: elector.name for elector in detail.electors}

@@ -109,7 +109,8 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
     attended = list(meeting_queries.load_attendance_records(session, meeting.id))
     quorum = _build_quorum_fact(opening_detail, opening)
     votes = VoteFactsLoader(session, meeting, detail, names, timeline, quorum)
-    since, until = detail.opened_at or now, detail.closed_at or now
+    since = detail.opened_at or now
+    until = detail.closed_at or now
     instants = {note.id: note.at if detail.opened_at and since <= note.at <= until else None for note in detail.notes}
 
     def build_notes(item_id: int | None) -> tuple[NoteFact, ...]:
@@ -152,7 +153,8 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         )
     )
     days, channels = _load_convocation_dates(session, meeting)
-    first, last = detail.officers[0], detail.officers[-1]
+    first = detail.officers[0]
+    last = detail.officers[-1]
     has_successor = len(detail.officers) > 1
     # The saved minutes name their signer, who also chaired the opening unless somebody took over.
     typed_chair = names.format_typed_name(first.chaired_by or ("" if has_successor else minutes.chaired_by))
@@ -229,7 +231,8 @@ def load_annexes(session: Session, meeting_id: int) -> tuple[AnnexFact, ...]:
 
 def _build_off_agenda_item(votes: VoteFactsLoader) -> ItemFact | None:
     """Group the votes that belong to no agenda item into a last item; None if there are none."""
-    resolutions, elections = votes.get_item_resolutions(None), votes.get_item_elections(None)
+    resolutions = votes.get_item_resolutions(None)
+    elections = votes.get_item_elections(None)
     if not resolutions and not elections:
         return None
     if not resolutions and len(elections) == 1 and elections[0].statement:

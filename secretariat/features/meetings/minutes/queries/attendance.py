@@ -41,7 +41,8 @@ class AttendanceTimeline:
     """Report the movements after the opening in order, each of them once."""
 
     def __init__(self, detail: LiveMeetingDetail, names: ParticipantNames) -> None:
-        self._detail, self._names = detail, names
+        self._detail = detail
+        self._names = names
         self._zone = ZoneInfo(detail.meeting.time_zone)
         self._reported_until = detail.opened_at or detail.now
         self._in_session_proxies = {proxy.id: proxy for proxy in detail.proxies if proxy.is_given_in_session}
@@ -104,7 +105,8 @@ class AttendanceTimeline:
                 )
 
     def _build_movement(self, row: MovementRow, vote_at: datetime | None) -> MovementFact | None:
-        before, after = self._detail.snapshot(row.at - _MICROSECOND), self._detail.snapshot(row.at)
+        before = self._detail.snapshot(row.at - _MICROSECOND)
+        after = self._detail.snapshot(row.at)
         who = self._names.format_party(row.party_id)
         if row.kind is MovementKind.LEFT:
             return self._build_departure(row, who, before, after, vote_at)
@@ -181,7 +183,8 @@ class AttendanceTimeline:
     def _iter_officer_changes(self) -> Iterable[tuple[datetime, MovementFact]]:
         """Yield (time, fact) for each change of chair or secretary."""
         for rank, (former, present) in enumerate(pairwise(self._detail.officers)):
-            chair, secretary = self._names.format_chair(present), self._names.format_typed_name(present.secretary)
+            chair = self._names.format_chair(present)
+            secretary = self._names.format_typed_name(present.secretary)
             assert present.since is not None
             hour = self.to_local_time(present.since)
             if chair is not None and former.is_chair_replaced_by(present):
@@ -296,7 +299,8 @@ class QuorumTracker:
     """Remember the last quorum stated in the minutes. Without an opening quorum, none is stated."""
 
     def __init__(self, session: Session, meeting: Meeting, opening: QuorumFact | None) -> None:
-        self._session, self._meeting = session, meeting
+        self._session = session
+        self._meeting = meeting
         self._opening = self._last = opening
 
     @cached_property
@@ -313,7 +317,8 @@ class QuorumTracker:
                 self._session, meeting, vote.part, vote.closed_at, meeting.held_on, vote.agenda_item_id, from_list=True
             )
             snapshot = copy_fields(QuorumSnapshot, listed.quorum)
-        quorum, last = self._build_fact(vote, snapshot), self._last
+        quorum = self._build_fact(vote, snapshot)
+        last = self._last
         self._last = quorum
         return quorum, _get_figures_key(quorum) != _get_figures_key(last), _get_rule_key(quorum) != _get_rule_key(last)
 

@@ -52,7 +52,8 @@ class ParticipantNames:
     """Load and format the names of everyone that a meeting's minutes may mention."""
 
     def __init__(self, session: Session, detail: LiveMeetingDetail) -> None:
-        self._session, self._held_on = session, detail.meeting.held_on
+        self._session = session
+        self._held_on = detail.meeting.held_on
         self._meeting_id = detail.meeting.id
         self._is_assembly = detail.meeting.kind in ASSEMBLIES
         self._persons = {row.party_id: row.person for row in detail.movements if row.person}

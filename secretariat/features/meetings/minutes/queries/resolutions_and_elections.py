@@ -95,7 +95,8 @@ def find_round_withdrawals(
 
 
 def _has_declined(candidate: Candidate, record: ElectionRound, following: ElectionRound | None) -> bool:
-    at, elected_in = candidate.withdrawn_at, candidate.elected_in
+    at = candidate.withdrawn_at
+    elected_in = candidate.elected_in
     if at is None or elected_in is None or elected_in > record.number:
         return False
     return (elected_in == record.number or at >= record.opened_at) and (following is None or at < following.opened_at)
@@ -123,8 +124,11 @@ class VoteFactsLoader:
         timeline: AttendanceTimeline,
         quorum: QuorumFact | None,
     ) -> None:
-        self._session, self._meeting, self._detail = session, meeting, detail
-        self._names, self._timeline = names, timeline
+        self._session = session
+        self._meeting = meeting
+        self._detail = detail
+        self._names = names
+        self._timeline = timeline
         self._quorums = QuorumTracker(session, meeting, quorum)
         self._is_typed_up = detail.opened_at is None
         meeting_id = meeting.id
@@ -330,7 +334,8 @@ class VoteFactsLoader:
         figures: dict[str, Any] = record.figures or {}
         elected = set(figures.get("elected", ()))
         counted = self._session.scalars(select(CandidateVotes).where(CandidateVotes.round_id == record.id)).all()
-        against, kind = {row.candidate_id: row.against for row in counted}, self._kinds[record.election_id]
+        against = {row.candidate_id: row.against for row in counted}
+        kind = self._kinds[record.election_id]
         votes = {row.candidate_id: row.votes for row in counted}
         self._voted |= votes.keys()
         of_election = (round_ for round_ in self._all_rounds if round_.election_id == record.election_id)

@@ -61,7 +61,8 @@ def format_quorum_rule_sentence(quorum: QuorumFact, *, follows_verdict: bool = F
 
 def format_quorum_numbers(quorum: QuorumFact) -> str:
     """Format a quorum's figures, e.g. « 39 présents ou représentés sur 178, pour 45 requis »."""
-    count, values = quorum.counted, {"base": quorum.base, "threshold": quorum.threshold or 0}
+    count = quorum.counted
+    values = {"base": quorum.base, "threshold": quorum.threshold or 0}
     if quorum.advance and not quorum.counts_votes:  # Advance voters are neither present nor represented.
         return ngettext(
             "{count} taking part of {base}, {threshold} required",
@@ -160,7 +161,8 @@ def format_movement_sentence(fact: MovementFact) -> str:
 
 
 def _format_main_clause(fact: MovementFact) -> str:
-    name, hour = fact.who.text, format_time(fact.at)
+    name = fact.who.text
+    hour = format_time(fact.at)
     if fact.moved is MovementFactKind.JOINED:
         if fact.is_remote:
             return _("{name} joins the meeting remotely at {hour}", name=name, hour=hour)
@@ -313,7 +315,8 @@ def build_convocation_blocks(facts: MeetingFacts) -> list[str]:
 
 
 def _format_sending_dates(days: Sequence[date]) -> str:
-    first, last = min(days), max(days)
+    first = min(days)
+    last = max(days)
     if first == last:
         return pgettext("convocation", "sent on {date}", date=format_date(first))
     return pgettext("convocation", "sent from {first} to {last}", first=format_date(first), last=format_date(last))
@@ -535,7 +538,8 @@ def _format_no_quorum_rule(facts: MeetingFacts) -> str:
 
 
 def _format_quorum_verdict(quorum: QuorumFact, facts: MeetingFacts) -> str:
-    rule, figures = format_quorum_rule_sentence(quorum), format_quorum_numbers(quorum)
+    rule = format_quorum_rule_sentence(quorum)
+    figures = format_quorum_numbers(quorum)
     if quorum.is_in_doubt:
         verdict = _("The quorum is reached only if the members on video are counted.")
     elif quorum.is_reached:
@@ -577,7 +581,8 @@ def build_closing_blocks(facts: MeetingFacts) -> list[str]:
     """Write the closing time, with its day if the meeting ran past midnight; empty if it was not recorded."""
     if facts.closed_at is None:
         return []
-    start, hour = min(filter(None, (facts.starts, facts.opened_at)), default=time.min), format_time(facts.closed_at)
+    start = min(filter(None, (facts.starts, facts.opened_at)), default=time.min)
+    hour = format_time(facts.closed_at)
     if facts.closed_at >= start:
         return [_("The meeting is closed at {hour}.", hour=hour)]
     day = compute_end_datetime(facts.held_on, start, facts.closed_at).date()

@@ -127,7 +127,8 @@ def compute_minutes_checks(
     facts in its own words, so for it only the text and the signers are required.
     """
     entries = entries or build_minutes_entries(facts)
-    text, is_linked = _normalize_for_search(render_minutes(facts, body, entries)), is_linked_to_facts(facts, body)
+    text = _normalize_for_search(render_minutes(facts, body, entries))
+    is_linked = is_linked_to_facts(facts, body)
     results = list(_iter_meeting_checks(facts, text))
     results += _iter_rewording_checks(apply_rewordings(body, entries))
     if context is not None and facts.notice_warning:
@@ -198,7 +199,8 @@ def _build_check(
 
 
 def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesCheck]:
-    opening, settings = _("Opening"), _("in the association’s settings")
+    opening = _("Opening")
+    settings = _("in the association’s settings")
     yield _build_check(
         N_("the name of the association"), facts.association, MinutesFixTarget.ASSOCIATION, hint=settings
     )

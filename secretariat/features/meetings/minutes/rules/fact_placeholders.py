@@ -217,7 +217,8 @@ def find_position_after(before: Sequence[str]) -> MinutesPosition | None:
 
 def insert_fact_reference(body: str, entries: Sequence[MinutesEntry], key: str, spot: MinutesPosition) -> str:
     """Synchronise the minutes' references and put a new fact at ``spot``, if its time allows that."""
-    parts, new_reference = split_paragraphs(sync_fact_references(body, entries)), format_fact_reference(key)
+    parts = split_paragraphs(sync_fact_references(body, entries))
+    new_reference = format_fact_reference(key)
     keys = [parse_fact_reference(part) for part in parts]
     if spot.key not in keys:
         return join_paragraphs(parts)

@@ -90,7 +90,8 @@ def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
         proceedings, last = _build_proceedings(facts)
         rules = build_usual_rule_blocks(escape_fact(facts.resolutions))
         if any(entry.is_movable for entry in proceedings):  # An entry of their own would follow the typed text.
-            entries[-1], rules = replace(entries[-1], blocks=(*entries[-1].blocks, *rules)), []
+            entries[-1] = replace(entries[-1], blocks=(*entries[-1].blocks, *rules))
+            rules = []
         entries += [MinutesEntry(key=MinutesEntryKind.RULES.value, blocks=tuple(rules)), *proceedings, *last]
         if facts.decisions:
             entries.append(
@@ -101,7 +102,8 @@ def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
     closing = build_closing_blocks(escaped)
     entries.append(MinutesEntry(key=MinutesEntryKind.END.value, blocks=tuple(closing), at=facts.closed_at))
     entries += _build_annex_entries(facts)
-    zone, seen = ZoneInfo(facts.time_zone), Counter[str]()
+    zone = ZoneInfo(facts.time_zone)
+    seen = Counter[str]()
     keyed_entries = []
     for entry in entries:
         seen[entry.key] += 1
@@ -179,7 +181,9 @@ class _ProceedingsBuilder:
     """Collect entries, adding each agenda item's heading when it is reached. Items are given by index."""
 
     def __init__(self, facts: MeetingFacts, item_entries: list[list[MinutesEntry]], untimed: set[int]) -> None:
-        self._facts, self._item_entries, self._untimed = facts, item_entries, untimed
+        self._facts = facts
+        self._item_entries = item_entries
+        self._untimed = untimed
         self._begun: list[int] = []
         self._part: AssemblyPart | None = None
         self.entries: list[MinutesEntry] = []
@@ -218,7 +222,8 @@ class _ProceedingsBuilder:
         )
 
     def _begin_item(self, rank: int) -> None:
-        item, is_again = self._facts.all_items[rank], rank in self._begun
+        item = self._facts.all_items[rank]
+        is_again = rank in self._begun
         self._begun.append(rank)
         if self._facts.kind is MeetingKind.MIXED and item.number and item.part is not self._part:
             self._part = item.part

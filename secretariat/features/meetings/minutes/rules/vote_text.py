@@ -229,7 +229,8 @@ def _describe_withdrawals(fact: RoundFact) -> list[str]:
 
 def format_election_winners(fact: ElectionFact) -> str:
     """Format an election's winners with any yes/no counts, the end of their term and the vacant seats."""
-    count, elected = len(fact.elected), f"**{inflect_elected(fact.elected)}**"
+    count = len(fact.elected)
+    elected = f"**{inflect_elected(fact.elected)}**"
     if fact.is_typed_up and fact.elected_to:  # Otherwise the sentence about the seats names the body.
         elected += f" {fact.elected_to}"
     approved = [
@@ -282,7 +283,8 @@ def format_election_winners(fact: ElectionFact) -> str:
 
 
 def _describe_term_and_vacancies(fact: ElectionFact) -> list[str]:
-    count, texts = len(fact.elected), []
+    count = len(fact.elected)
+    texts = []
     if count and fact.is_accepted and not fact.is_typed_up:
         texts.append(ngettext("This person accepts the mandate.", "These people accept their mandates.", count))
     if count and fact.mandate_ends_on is not None:
@@ -335,8 +337,10 @@ def find_usual_rules(resolutions: Sequence[ResolutionFact]) -> VoteContext:
 
 def build_usual_rule_blocks(resolutions: Sequence[ResolutionFact]) -> list[str]:
     """State once how the resolutions were voted, by which majority and with how many votes, if they share these."""
-    usual, voted = find_usual_rules(resolutions), [fact for fact in resolutions if fact.state in _VOTED]
-    way, rule = "", usual.rule
+    usual = find_usual_rules(resolutions)
+    voted = [fact for fact in resolutions if fact.state in _VOTED]
+    way = ""
+    rule = usual.rule
     if usual.way and all(_format_way(fact) == usual.way for fact in voted):
         way = _("The resolutions are voted {way}.", way=usual.way)
     elif usual.way:
@@ -376,9 +380,11 @@ def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = 
         remarks.append(format_vote_without_quorum(fact.quorum))
     elif fact.has_new_quorum and fact.quorum is not None:
         remarks.append(format_quorum_update(fact.quorum, has_new_rule=fact.has_new_quorum_rule))
-    is_voted, result = fact.state in _VOTED, format_resolution_result(fact, context.chair)
+    is_voted = fact.state in _VOTED
+    result = format_resolution_result(fact, context.chair)
     blocks.append(join_sentences(*remarks, *(_describe_non_voters(fact) if is_voted else ())))
-    way, rule = _format_way(fact), _format_rule(fact)
+    way = _format_way(fact)
+    rule = _format_rule(fact)
     rules = join_sentences(
         _("Vote {way}.", way=way) if way and way != context.way else "", rule if rule != context.rule else ""
     )

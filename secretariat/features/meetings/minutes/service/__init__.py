@@ -132,7 +132,9 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
         with self._store.read() as unit:
             election = unit.get(Election, election_id)
             names, seats, name_limit = load_ballot_choices(unit.session, election)
-            title, meeting_id, kind = election.title, election.meeting_id, election.kind
+            title = election.title
+            meeting_id = election.meeting_id
+            kind = election.kind
             vote = find_slate_resolution(unit.session, election_id)
             numbers = () if vote is None else (vote.number,)
         if numbers:
@@ -148,7 +150,8 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             if meeting.state is MeetingState.OPEN:
-                now, today = self._store.clock.now(), self._today(unit)
+                now = self._store.clock.now()
+                today = self._today(unit)
                 moment = live_meeting_queries.load_live_meeting_detail(
                     unit.session, meeting, now=now, today=today
                 ).snapshot()

@@ -94,7 +94,9 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                 movement = AttendeeMovement(meeting_id=meeting.id, party_id=elector.party_id, rank=rank, person=person)
             elif (proxy := _find_departure_proxy(unit, movement)) is not None:
                 proxy.received_at = command.at
-            movement.kind, movement.mode, movement.at = command.kind, command.mode, command.at
+            movement.kind = command.kind
+            movement.mode = command.mode
+            movement.at = command.at
             unit.add(movement)
             _check_movement_order(unit, meeting, elector.party_id, elector.name)
             propagate_correction(unit, meeting, before, since)
@@ -141,7 +143,8 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                 if command.pause_id
                 else LiveMeetingPause(meeting_id=meeting.id)
             )
-            pause.from_at, pause.to_at = command.from_at, command.to_at
+            pause.from_at = command.from_at
+            pause.to_at = command.to_at
             self._touch_minutes(
                 unit, meeting, build_entry_key(MinutesEntryKind.PAUSE, unit.add(pause).id), command.spot
             )
@@ -179,11 +182,10 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             if command.over is not None:
                 facts = load_meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
                 check_value_unchanged(command.over, get_opening_values(facts, self._load_live_detail(unit, meeting)))
-            chair, secretary = collapse_spaces(command.chaired_by), collapse_spaces(command.secretary)
-            live_meeting, minutes = (
-                queries.load_live_meeting_record(unit.session, meeting.id),
-                get_or_create_minutes(unit, meeting),
-            )
+            chair = collapse_spaces(command.chaired_by)
+            secretary = collapse_spaces(command.secretary)
+            live_meeting = queries.load_live_meeting_record(unit.session, meeting.id)
+            minutes = get_or_create_minutes(unit, meeting)
             # Otherwise the successors sign.
             if live_meeting is None or not queries.load_officer_handovers(unit.session, meeting.id):
                 minutes.secretary = secretary
@@ -195,11 +197,9 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             if live_meeting is None and command.tellers.strip():
                 live_meeting = unit.add(LiveMeeting(meeting_id=meeting.id))
             if live_meeting is not None:
-                live_meeting.chaired_by, live_meeting.secretary, live_meeting.tellers = (
-                    chair,
-                    secretary,
-                    collapse_spaces(command.tellers),
-                )
+                live_meeting.chaired_by = chair
+                live_meeting.secretary = secretary
+                live_meeting.tellers = collapse_spaces(command.tellers)
             for name in TITLE_AND_PLACE_FIELDS:
                 if (value := getattr(command, name)) is not None:
                     setattr(meeting, name, collapse_spaces(value))
@@ -239,14 +239,13 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                 N_("An event recorded at {time} would fall outside the meeting. Check the opening and closing times."),
                 time=format_meeting_local_time(outside[0], meeting),
             )
-        live_meeting.opened_at, live_meeting.closed_at = opened_at, closed_at
+        live_meeting.opened_at = opened_at
+        live_meeting.closed_at = closed_at
         propagate_correction(unit, meeting, before, opened_at)
 
     def _lock_closed_meeting(self, unit: WriteUnit, meeting_id: int) -> tuple[Meeting, LiveMeeting]:
-        meeting, live_meeting = (
-            lock_unsigned_meeting(unit, meeting_id),
-            queries.load_live_meeting_record(unit.session, meeting_id),
-        )
+        meeting = lock_unsigned_meeting(unit, meeting_id)
+        live_meeting = queries.load_live_meeting_record(unit.session, meeting_id)
         if live_meeting is None or live_meeting.closed_at is None:
             raise NoClosedLiveMeetingError(
                 N_(

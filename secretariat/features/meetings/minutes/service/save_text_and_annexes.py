@@ -66,10 +66,8 @@ class MinutesTextActions(MeetingsServiceBase):
             minutes = get_or_create_minutes(unit, meeting)
             if not has_references(minutes.body):
                 facts = queries.load_meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
-                minutes.body, minutes.saved_at = (
-                    convert_to_linked_minutes(minutes.body, build_minutes_entries(facts)),
-                    unit.now,
-                )
+                minutes.body = convert_to_linked_minutes(minutes.body, build_minutes_entries(facts))
+                minutes.saved_at = unit.now
 
     def record_external_convocation(self, command: RecordExternalConvocation) -> None:
         """Record or correct the day and way of a convocation made outside the program.
@@ -78,7 +76,8 @@ class MinutesTextActions(MeetingsServiceBase):
         the future.
         """
         with self._store.write("") as unit:
-            meeting, today = lock_unsigned_meeting(unit, command.meeting_id), self._today(unit)
+            meeting = lock_unsigned_meeting(unit, command.meeting_id)
+            today = self._today(unit)
             unit.label(N_("{title} convened"), title=meeting.title)
             if command.sent_on > meeting.held_on:
                 raise ValidationError(

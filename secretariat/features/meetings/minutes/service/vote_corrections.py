@@ -84,7 +84,8 @@ class RecountActions(MinutesTextActions):
             unit.label(N_("Round {number} of “{title}” counted"), number=round_.number, title=election.title)
             if round_.figures is None:
                 raise VoteStateError(_VOTE_NOT_OVER_MESSAGE)
-            stored, count = RoundFigures.from_json(round_.figures), copy_fields(RoundCount, command)
+            stored = RoundFigures.from_json(round_.figures)
+            count = copy_fields(RoundCount, command)
             ids = {*stored.elected, *stored.staying}
             check_only_candidates_counted(count, ids)
             moment = queries.load_attendance_at(
@@ -155,7 +156,8 @@ class VoteCorrectionActions(MinutesTextActions):
             meeting = lock_unsigned_meeting(unit, resolution.meeting_id)
             unit.label(N_("Text of resolution {number} recorded"), number=resolution.number)
             check_value_unchanged(command.over, (resolution.text, resolution.presented_text, resolution.amended_by))
-            resolution.text, resolution.presented_text = command.text.strip(), command.presented_text.strip()
+            resolution.text = command.text.strip()
+            resolution.presented_text = command.presented_text.strip()
             resolution.amended_by = collapse_spaces(command.amended_by) if resolution.presented_text else ""
             self._touch_minutes(unit, meeting)
 
@@ -225,7 +227,8 @@ def _save_stated_vote(
     """Store a result typed up afterwards. A missing quorum is left to the checks of the minutes."""
     if resolution.figures is not None and resolution.stated is None:
         raise VoteStateError(N_("The outcome of resolution {number} is already recorded."), number=resolution.number)
-    was_decided, tally = resolution.state in _DECIDED, sum((count.tally for count in command.counts), VoteTally())
+    was_decided = resolution.state in _DECIDED
+    tally = sum((count.tally for count in command.counts), VoteTally())
     outcome = command.outcome or (ResolutionState.ADOPTED if stated.is_unanimous else None)
     if outcome is not None and outcome not in _DECIDED and (tally.total or stated.is_unanimous):
         raise VoteStateError(
@@ -249,7 +252,8 @@ def _save_stated_vote(
         if outcome is ResolutionState.ADOPTED and resolution.base is MajorityBase.ROLL:
             vote_recalculation.check_unanimity_suffices(unit, meeting, resolution, command.at)
         unit.label(N_("Result of “{title}” recorded"), title=resolution.title)
-        resolution.state, resolution.figures = outcome, None
+        resolution.state = outcome
+        resolution.figures = None
         resolution.opened_at = resolution.closed_at = None
     if not was_decided and resolution.state in _DECIDED:
         apply_slate_result(unit, meeting, resolution)

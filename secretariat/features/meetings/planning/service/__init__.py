@@ -67,7 +67,8 @@ _LOOKBACK_PERIOD = timedelta(days=3 * 366)
 
 def load_agenda_suggestions(session: Session, meeting: Meeting) -> tuple[AgendaSuggestion, ...]:
     """Load the items left by earlier meetings: minutes, tasks, unvoted items, then co-options."""
-    approvals, ratifications = _suggest_approvals(session, meeting), _suggest_ratifications(session, meeting)
+    approvals = _suggest_approvals(session, meeting)
+    ratifications = _suggest_ratifications(session, meeting)
     suggested_keys = {suggestion.about for suggestion in (*approvals, *ratifications)}
     carried = (
         suggestion for suggestion in _suggest_unvoted_items(session, meeting) if suggestion.about not in suggested_keys

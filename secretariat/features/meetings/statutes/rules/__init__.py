@@ -143,7 +143,9 @@ def build_answer(
     question: StatuteQuestion, recorded: Sequence[DatedParameter], on: date, board: Mapping[str, Any]
 ) -> StatuteAnswer:
     """Build the answer in force on a date; ``board`` gives the seats and term stored on the board."""
-    lines, articles, days = {}, {}, []
+    lines = {}
+    articles = {}
+    days = []
     question_rules = filter_question_rules(question, recorded)
     for line in question.lines:
         current = {

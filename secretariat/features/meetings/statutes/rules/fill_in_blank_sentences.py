@@ -9,7 +9,8 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.statutes.rules import UNSPECIFIED, FillInSentence, SentenceBlank, question_blanks
 from secretariat.features.meetings.statutes.rules.question_blanks import build_choice_blank
 
-_EXTRA, _BOARD = MeetingKind.EXTRAORDINARY, MeetingKind.BOARD
+_EXTRA = MeetingKind.EXTRAORDINARY
+_BOARD = MeetingKind.BOARD
 _NEEDED = {True: (N_("is required"), ""), False: (N_("is not required"), "")}
 _UP_TO_DATE = "a jour(?: de (?:leurs?|sa|ses) (?:cotisations?|adhesion))?"
 _ALL_MEMBERS = "(?:des|de ses) (?:membres|adherents)(?! (?:fondateurs|du conseil|du bureau))(?!.*(?:a jour|des voix))"

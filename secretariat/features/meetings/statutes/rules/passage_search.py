@@ -94,7 +94,10 @@ def split_statutes_sentences(pages: Sequence[str]) -> list[StatutesSentence]:
     A sentence that spans a page break stays whole.
     """
     sentences: list[StatutesSentence] = []
-    article, heading, pending, pending_page = "", "", "", 1
+    article = ""
+    heading = ""
+    pending = ""
+    pending_page = 1
 
     def flush(*, is_whole: bool) -> str:
         parts = _SENTENCE_END.split(pending)
@@ -111,11 +114,9 @@ def split_statutes_sentences(pages: Sequence[str]) -> list[StatutesSentence]:
             flush(is_whole=True)
             is_title = len(head[2]) <= _MAX_TITLE_LENGTH
             article = "1" if head[1] == "premier" else line[head.start(1) : head.end(1)]
-            heading, pending, pending_page = (
-                head[2] if is_title else "",
-                "" if is_title else line[head.start(2) :],
-                page,
-            )
+            heading = head[2] if is_title else ""
+            pending = "" if is_title else line[head.start(2) :]
+            pending_page = page
             continue
         pending_page = pending_page if pending else page
         pending = f"{pending} {line}".strip()
@@ -222,10 +223,8 @@ def _concerns_extraordinary_assembly(sentence: StatutesSentence) -> bool:
 
 
 def _is_relevant(question: StatuteQuestion, sentence: StatutesSentence) -> bool:
-    text, heading = (
-        re.sub(f"{EXCEPT_ELECTIONS_PATTERN}[^,;]*", "", lower_without_accents(sentence.text)),
-        sentence.heading,
-    )
+    text = re.sub(f"{EXCEPT_ELECTIONS_PATTERN}[^,;]*", "", lower_without_accents(sentence.text))
+    heading = sentence.heading
     of_board = bool(re.search("conseil|bureau|administrat", heading)) and "assemblee" not in heading
     of_board = of_board or ("assemblee" not in f"{heading} {text}" and bool(re.search("conseil|bureau", text)))
     if question.main.kind is MeetingKind.BOARD:
@@ -276,7 +275,8 @@ def _parse_passage(question: StatuteQuestion, sentence: StatutesSentence) -> Sta
 
 def _is_understood(key: str, blank: SentenceBlank, text: str, span: tuple[int, int]) -> bool:
     """Return whether the words at ``span`` say all about a blank: no other value, nothing that alters the figure."""
-    before, after = text[: span[0]], text[span[1] :]
+    before = text[: span[0]]
+    after = text[span[1] :]
     rest = before.ljust(span[1]) + after
     if key in ("organ", "share", "delay", "count", "what") and _match_option(blank, rest):
         return False

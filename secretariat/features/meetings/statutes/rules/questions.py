@@ -13,8 +13,12 @@ from secretariat.features.meetings.statutes.rules import fill_in_blank_sentences
 from secretariat.features.meetings.statutes.rules.fill_in_blank_sentences import build_extraordinary_variant
 from secretariat.features.meetings.statutes.rules.question_blanks import MORE_FOR_PATTERN, REQUEST_PATTERN
 
-_CONVENING, _VOTERS, _QUORUM, _PROXIES = N_("Convening"), N_("Voting rights"), N_("Quorum"), N_("Proxies")
-_VOTES, _EXTRAORDINARY = N_("Votes and majorities"), N_("Extraordinary general meeting")
+_CONVENING = N_("Convening")
+_VOTERS = N_("Voting rights")
+_QUORUM = N_("Quorum")
+_PROXIES = N_("Proxies")
+_VOTES = N_("Votes and majorities")
+_EXTRAORDINARY = N_("Extraordinary general meeting")
 _BOARD = N_("Board of directors")
 _QUORUM_PATTERN = (
     "quorum|(?:deliber|statu)\\w+ valablement|valablement (?:deliberer|statuer)|ne (?:peut )?deliberer?"

@@ -97,9 +97,11 @@ class LiveVoteActions:
 
     def proclaim(self, entry: VoteCountEntryModel) -> None:
         """Save the counts of a vote, proclaim its result and go to the next point."""
-        page, voting = self._page, self._app.voting
+        page = self._page
+        voting = self._app.voting
         resolution = entry.detail.resolution
-        explanation, casting = page.vote.explanation.text().strip(), page.vote.casting_choice
+        explanation = page.vote.explanation.text().strip()
+        casting = page.vote.casting_choice
         needs_counts = entry.is_changed and resolution.method is not VoteProcedure.ROLL_CALL
         command = RecordCounts(resolution_id=resolution.id, counts=entry.typed_counts(), before=entry.baseline)
 
@@ -131,7 +133,9 @@ class LiveVoteActions:
 
     def request_secret_ballot(self, requester_count: int) -> None:
         """Record that a number of voters request a secret ballot on the current resolution."""
-        page, panel, point = self._page, self._page.centre.secrecy, self._page.current_point()
+        page = self._page
+        panel = self._page.centre.secrecy
+        point = self._page.current_point()
         if point is None or point.resolution is None:
             return
         resolution_id = point.resolution.id
@@ -170,7 +174,8 @@ class LiveVoteActions:
 
     def import_online_votes(self, files: Sequence[Path] = ()) -> None:
         """Open the dialog that imports online votes; unlabelled columns apply to the current vote."""
-        page, point = self._page, self._page.current_point()
+        page = self._page
+        point = self._page.current_point()
         current_poll = point.poll if point is not None and page.live is not None and page.live.is_open else ""
         if page.vote_tool is not None:
             page.flush_counts()
@@ -179,7 +184,8 @@ class LiveVoteActions:
 
     def settle_doubt(self, doubt: AdvanceVoteIssue, are_counted: bool) -> None:
         """Record the chair's decision to count or discard doubtful advance votes."""
-        voting, meeting_id = self._app.voting, self._page.meeting_id
+        voting = self._app.voting
+        meeting_id = self._page.meeting_id
         self._run_action(
             lambda: voting.record_chair_ruling(meeting_id, doubt, are_counted=are_counted),
             then=self._focus_after_reload,
@@ -221,8 +227,11 @@ class LiveVoteActions:
 
     def _end_election(self, election_id: int) -> None:
         """End an election, asking for confirmation if another round could still fill seats."""
-        page, voting, point = self._page, self._app.voting, self._page.current_point()
-        election, live = point.election if point is not None else None, page.live
+        page = self._page
+        voting = self._app.voting
+        point = self._page.current_point()
+        election = point.election if point is not None else None
+        live = page.live
         if election is None or live is None or election.id != election_id:
             return
         is_explicit = election.kind is ElectionKind.APPROVAL  # Its button already reads « Leave vacant ».
@@ -242,7 +251,8 @@ class LiveVoteActions:
         self._run_action(lambda: voting.close_election(election_id, leaves_vacant=True), then=self._focus_after_reload)
 
     def _mark_round(self, round_id: int, party_id: int, is_on: bool) -> None:
-        command, voting = MarkVoted(party_ids=(party_id,), round_id=round_id), self._app.voting
+        command = MarkVoted(party_ids=(party_id,), round_id=round_id)
+        voting = self._app.voting
         self._run_action(lambda: voting.mark_voted(command) if is_on else voting.unmark_voted(command))
 
     def _close_round(self, round_id: int, command: RecordRound, proclaims: bool, leaves_tie: bool) -> None:
@@ -282,7 +292,8 @@ class LiveMeetingActions(LiveVoteActions):
 
     def check_in(self, party_id: int, mode: ParticipationMode, card: str = "", card_note: str = "") -> None:
         """Record an arrival, then show the votes held and any proxy or advance vote notice."""
-        page, service = self._page, self._app.live_meeting
+        page = self._page
+        service = self._app.live_meeting
         command = MeetingCheckIn(meeting_id=page.meeting_id, party_id=party_id, mode=mode, card=card)
         name = page.live.name(party_id) if page.live is not None else ""
         page.presence.check_in.show_status("neutral", name, _("checking in…"))
@@ -327,14 +338,17 @@ class LiveMeetingActions(LiveVoteActions):
 
     def correct_roll(self, party_id: int, reason: str, votes: int) -> None:
         """Give a member the right to vote at check-in, and check them in if needed."""
-        page, service = self._page, self._app.live_meeting
-        panel, live = page.presence.check_in, page.live
+        page = self._page
+        service = self._app.live_meeting
+        panel = page.presence.check_in
+        live = page.live
         assert live is not None
         correction = CorrectRoll(
             meeting_id=page.meeting_id, party_id=party_id, may_vote=True, reason=reason, votes=votes
         )
         arrival = MeetingCheckIn(meeting_id=page.meeting_id, party_id=party_id, mode=panel.chosen_mode)
-        name, is_there = live.name(party_id), live.is_present(party_id)
+        name = live.name(party_id)
+        is_there = live.is_present(party_id)
 
         def work(_progress: object) -> None:
             service.correct_roll(correction)
@@ -360,7 +374,8 @@ class LiveMeetingActions(LiveVoteActions):
 
     def add_newcomers(self) -> None:
         """Add to the roll the members who joined after it was frozen."""
-        page, panel = self._page, self._page.presence.check_in
+        page = self._page
+        panel = self._page.presence.check_in
 
         def on_done(names: tuple[str, ...]) -> None:
             panel.begin_arrival()
@@ -444,7 +459,9 @@ class LiveMeetingActions(LiveVoteActions):
         self._app.live_meeting.open_meeting(command)
 
     def _on_opened(self, _result: object) -> None:
-        self._page.live, self._page.current, self._page.focus_after_load = None, "", True
+        self._page.live = None
+        self._page.current = ""
+        self._page.focus_after_load = True
         self._page.load()
 
     def record_quorum_failure(self, command: OpenLiveMeeting) -> None:
@@ -454,7 +471,8 @@ class LiveMeetingActions(LiveVoteActions):
 
     def _has_quorum_failed(self) -> bool:
         """Return whether the quorum is missing and none of the planned votes was held."""
-        live, points = self._page.live, self._page.points
+        live = self._page.live
+        points = self._page.points
         votes = [point for point in points if point.resolution is not None or point.election is not None]
         is_voted = any(
             (point.resolution is not None and point.resolution.figures is not None)
@@ -464,7 +482,8 @@ class LiveMeetingActions(LiveVoteActions):
         return live is not None and bool(votes) and not live.snapshot.quorum.allows_voting and not is_voted
 
     def _confirm_quorum_failure(self, opening: OpenLiveMeeting | None = None) -> None:
-        service, meeting_id = self._app.live_meeting, self._page.meeting_id
+        service = self._app.live_meeting
+        meeting_id = self._page.meeting_id
 
         def work() -> None:
             if opening is not None and service.detail(meeting_id).opened_at is None:
@@ -486,7 +505,9 @@ class LiveMeetingActions(LiveVoteActions):
         )
 
     def pause_or_resume(self) -> None:
-        live, service, meeting_id = self._page.live, self._app.live_meeting, self._page.meeting_id
+        live = self._page.live
+        service = self._app.live_meeting
+        meeting_id = self._page.meeting_id
         if live is not None and live.is_open:
             self._run_action(lambda: service.resume(meeting_id) if live.is_paused else service.pause(meeting_id))
 
@@ -534,7 +555,8 @@ class LiveMeetingActions(LiveVoteActions):
 
     def take_note(self, text: str) -> None:
         """Save a note on the current agenda item, restoring the typed text if it is refused."""
-        page, point = self._page, self._page.current_point()
+        page = self._page
+        point = self._page.current_point()
         command = TakeNote(
             meeting_id=page.meeting_id, text=text, agenda_item_id=point.item_id if point is not None else None
         )
@@ -552,7 +574,9 @@ class LiveMeetingActions(LiveVoteActions):
         if live is None or not live.is_open or page.centre.is_editing:
             return
         page.vote.flush_autosave()
-        meeting, voting, point = live.detail.meeting, self._app.voting, page.current_point()
+        meeting = live.detail.meeting
+        voting = self._app.voting
+        point = page.current_point()
         item_id = (point.item_id or 0) if point is not None and (point.is_done or point.is_discussion) else 0
 
         def show(rules: dict[AssemblyPart, MajorityRule]) -> None:
@@ -563,7 +587,8 @@ class LiveMeetingActions(LiveVoteActions):
 
     def add_resolution(self, command: SaveResolution) -> None:
         """Save a new resolution and select it, unless a vote is running."""
-        page, editor = self._page, self._page.centre.resolution_editor
+        page = self._page
+        editor = self._page.centre.resolution_editor
 
         def on_added(resolution_id: int) -> None:
             editor.close_after_save()

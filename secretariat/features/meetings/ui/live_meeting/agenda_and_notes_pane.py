@@ -41,9 +41,11 @@ def format_point_status(point: AgendaPoint) -> str:
 
 
 def _format_progress(point: AgendaPoint) -> str:
-    resolution, election = point.resolution, point.election
+    resolution = point.resolution
+    election = point.election
     if point.slate is not None and point.is_done:
-        resolution, election = None, point.slate
+        resolution = None
+        election = point.slate
     if resolution is not None:
         if resolution.figures is not None:
             return live_meeting_text.format_short_result(resolution.figures)
@@ -233,7 +235,8 @@ class AgendaColumn(Panel):
     def show_points(self, points: Sequence[AgendaPoint], current: str) -> None:
         """Show the agenda points and highlight the one whose key is ``current``."""
         clear_layout(self._holder.content)
-        rows, self._current = [], None
+        rows = []
+        self._current = None
         for point in points:
             point_row = _PointRow(point, is_current=point.key == current)
             point_row.clicked.connect(lambda _checked=False, key=point.key: self.chosen.emit(key))

@@ -33,7 +33,11 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.layout_containers import CardPanel
 
-_FIELD_WIDTH, _BAR_WIDTH, _SHORT_BAR_WIDTH, _RESULT_WIDTH, _WITHDRAW_WIDTH = 60, 120, 56, 140, 28
+_FIELD_WIDTH = 60
+_BAR_WIDTH = 120
+_SHORT_BAR_WIDTH = 56
+_RESULT_WIDTH = 140
+_WITHDRAW_WIDTH = 28
 
 
 class _CandidateLine(QWidget):
@@ -41,7 +45,8 @@ class _CandidateLine(QWidget):
 
     def __init__(self, name: str, detail: str, warning: str, *, is_approved: bool) -> None:
         super().__init__()
-        self.rule, self.state = divider_line(), Pill(small=True)
+        self.rule = divider_line()
+        self.state = Pill(small=True)
         yes = _("Yes for {name}", name=name) if is_approved else _("Votes of {name}", name=name)
         self.fields = [VoteCountField(yes, _FIELD_WIDTH)]
         self.bars = [StackBar(thickness=6, sentence=yes)]
@@ -87,7 +92,8 @@ class _CandidateScores:
 
 def _describe_winner(candidate: CandidateRow, scores: _CandidateScores) -> tuple[str, str, str] | None:
     """Return the status (text, tone, sign) of a candidate who is or would be elected, else ``None``."""
-    is_woman, is_elected = candidate.gender is Gender.WOMAN, candidate.elected_in is not None
+    is_woman = candidate.gender is Gender.WOMAN
+    is_elected = candidate.elected_in is not None
     if is_elected and not keeps_seat(candidate):
         return _("Declines the seat"), "neutral", ""
     if scores.no and candidate.id in scores.winner_ids and (is_elected or scores.are_fields_filled):
@@ -141,7 +147,8 @@ class CandidateVoteCountsCard(CardPanel):
 
     def show_candidates(self, election: ElectionRow, round_: RoundRow | None) -> bool:
         """Show the candidates of an election and return whether the fields were rebuilt."""
-        is_list, is_fixed = election.kind is ElectionKind.LIST, election.is_closed or round_ is not None
+        is_list = election.kind is ElectionKind.LIST
+        is_fixed = election.is_closed or round_ is not None
         listed = [
             candidate
             for candidate in election.candidates
@@ -204,7 +211,9 @@ class CandidateVoteCountsCard(CardPanel):
 
     def _sort_by_approval(self, scores: _CandidateScores) -> bool:
         """Sort a fully counted approval election; return whether it is one, and its winners now come first."""
-        yes, no, winner_ids = scores.yes, scores.no, scores.winner_ids
+        yes = scores.yes
+        no = scores.no
+        winner_ids = scores.winner_ids
         if not no or not (scores.is_round_closed or scores.are_fields_filled):
             return False
         if scores.is_round_closed or scores.has_preview:
@@ -219,7 +228,8 @@ class CandidateVoteCountsCard(CardPanel):
             return _("Tied"), "warn", "act"
         is_counted = all(field.text() for field in self.lines[candidate_id].fields)
         if scores.no and is_counted and (scores.is_round_closed or scores.has_preview):
-            yes, no = scores.yes[candidate_id], scores.no[candidate_id]
+            yes = scores.yes[candidate_id]
+            no = scores.no[candidate_id]
             if yes <= no:
                 return _("More no votes") if yes < no else _("Yes and no tied"), "bad", "none"
             if is_sorted:
@@ -238,7 +248,8 @@ class CandidateVoteCountsCard(CardPanel):
 
     def _build(self, election: ElectionRow, listed: Sequence[CandidateRow], withdrawable_ids: Sequence[int]) -> None:
         clear_layout(self._rows)
-        is_approved, is_list = election.kind is ElectionKind.APPROVAL, election.kind is ElectionKind.LIST
+        is_approved = election.kind is ElectionKind.APPROVAL
+        is_list = election.kind is ElectionKind.LIST
         heads = [_build_heading(text) for text in ((_("Yes"), _("No")) if is_approved else (_("Votes"),))]
         self._bar_boxes = [QWidget()]
         result = _with_width(label(_("Result"), "small"), _RESULT_WIDTH + _WITHDRAW_WIDTH + 8)

@@ -81,7 +81,8 @@ class NewResolutionEditor(FormPanel):
 
     def open_for(self, detail: MeetingDetail, rules: Mapping[AssemblyPart, MajorityRule], item_id: int = 0) -> None:
         """Start an empty resolution on ``item_id`` (0 for none), with the default rule of each part."""
-        self._detail, self._rules = detail, rules
+        self._detail = detail
+        self._rules = rules
         items = self.form.fields["item"].control
         assert isinstance(items, ComboField)
         items.set_options(
@@ -118,7 +119,8 @@ class NewResolutionEditor(FormPanel):
         is_late = is_sent and not self.form.value("item")
         self.late_warning.setVisible(is_late)
         self.form.fields["explanation"].setVisible(is_late)
-        rule, as_statutes = self._default_rule, self.form.value("fraction") == AS_STATUTES
+        rule = self._default_rule
+        as_statutes = self.form.value("fraction") == AS_STATUTES
         base = self.form.fields["base"].control
         assert isinstance(base, ComboField)
         if as_statutes:
@@ -142,7 +144,8 @@ class NewResolutionEditor(FormPanel):
                 {"explanation": UserError(N_("Enter the reason for this vote, as it was not in the convocation."))}
             )
         part = values["part"] if len(self._rules) > 1 else next(iter(self._rules))
-        proposed, rule = self._default_rule, None
+        proposed = self._default_rule
+        rule = None
         if values["fraction"] != AS_STATUTES:
             fraction, is_strict = parse_majority_key(values["fraction"])
             rule = MajorityRule(
@@ -175,16 +178,21 @@ class CurrentItemPane(QStackedWidget):
 
     def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.opening, self.closed, self.discussion = OpeningCard(), MeetingClosedCard(), DiscussionCard()
-        self.vote, self.election = VoteView(), ElectionView()
-        self.recusal, self.secrecy = RecusalPanel(), SecretBallotRequestPanel()
+        self.opening = OpeningCard()
+        self.closed = MeetingClosedCard()
+        self.discussion = DiscussionCard()
+        self.vote = VoteView()
+        self.election = ElectionView()
+        self.recusal = RecusalPanel()
+        self.secrecy = SecretBallotRequestPanel()
         self.prompts = (self.recusal, self.secrecy)
         self.no_candidates = NoCandidatesStrip()
         self.doubt = DisputedBallotsStrip()
         self._columns: dict[QWidget, ScrollColumn] = {}
         self._pages: dict[QWidget, QWidget] = {}
         self._holders: dict[QWidget, Panel] = {}
-        self._is_compact, self._point = False, ""
+        self._is_compact = False
+        self._point = ""
         for view in (self.opening, self.vote, self.election, self.discussion, self.closed):
             holder = self._holders[view] = Panel("window", margins=(24, 16, 24, 12), spacing=12)
             if view is self.vote:

@@ -157,7 +157,8 @@ def format_advance_ballots_hint(round_: RoundRow | None) -> str:
 
 def format_seats_filled(election: ElectionRow, filled: int) -> tuple[str, str, str]:
     """Return ``(tone, title, detail)`` for the seats filled, e.g. « 3 élus, 1 siège vacant »."""
-    elected, months = ngettext("{count} is elected", "{count} are elected", filled), election.term_months
+    elected = ngettext("{count} is elected", "{count} are elected", filled)
+    months = election.term_months
     if filled < election.seats:
         vacant = ngettext("{count} seat vacant", "{count} seats vacant", election.seats - filled)
         return "warn", f"{elected}, {vacant}", format_mandates_end(election) if filled else ""
@@ -214,13 +215,15 @@ def add_advance_votes(room: RecordRound, round_: RoundRow, candidate_ids: set[in
 
 def fill_round_fields(fields: Mapping[Any, VoteCountField], saved: RoundRow, typed: RecordRound) -> None:
     """Fill the count fields of a round from its saved counts, except fields with unsaved edits."""
-    is_open, now = saved.state is RoundState.OPEN, typed.flatten_counts()
+    is_open = saved.state is RoundState.OPEN
+    now = typed.flatten_counts()
     numbers = copy_fields(RecordRound, saved, round_id=saved.id).flatten_counts()
     online = copy_fields(RecordRound, saved.online, round_id=saved.id).flatten_counts() if is_open else {}
     before = typed.before.flatten_counts() if typed.before is not None and is_open else now
     valid = saved.ballot_count - saved.blank_count - saved.null_count
     for key, field in fields.items():
-        total, is_candidate = numbers.get(key), isinstance(key, int) and key > 0
+        total = numbers.get(key)
+        is_candidate = isinstance(key, int) and key > 0
         room = max((total or 0) - online.get(key, 0), 0)
         if now.get(key) != before.get(key):
             continue
@@ -272,11 +275,11 @@ class ElectionView(QWidget):
         self._following = ""
         self._preview: ElectionRoundPreview | None = None
         self._baseline: RecordRound | None = None  # the saved counts that are being edited
-        self.card, self.round_pill, self.secret = CardPanel(margins=(20, 14, 20, 14), spacing=8), Pill(), Pill()
-        self.voting_method_button, self.ballot = (
-            build_voting_method_tag(self.voting_method_pressed.emit),
-            build_print_ballot_link(self.print_requested.emit),
-        )
+        self.card = CardPanel(margins=(20, 14, 20, 14), spacing=8)
+        self.round_pill = Pill()
+        self.secret = Pill()
+        self.voting_method_button = build_voting_method_tag(self.voting_method_pressed.emit)
+        self.ballot = build_print_ballot_link(self.print_requested.emit)
         self.candidates_button = build_candidates_link(self.candidates_requested.emit)
         self.slate_button = button(
             _("There is a seat for each candidate: vote on the whole list"),
@@ -293,11 +296,9 @@ class ElectionView(QWidget):
             self.title,
             self.description,
         )
-        self.ballots, self.blank, self.null = (
-            VoteCountField(_("Ballots in the box")),
-            VoteCountField(_("Blank")),
-            VoteCountField(_("Null")),
-        )
+        self.ballots = VoteCountField(_("Ballots in the box"))
+        self.blank = VoteCountField(_("Blank"))
+        self.null = VoteCountField(_("Null"))
         self._totals = CardPanel(margins=(20, 10, 20, 10), spacing=4)
         self._totals.add(
             row(
@@ -329,7 +330,8 @@ class ElectionView(QWidget):
         for widget in (self.lot, self.end, self.anyway, self.main, self.enter_key):
             self.strip.add_action(widget)
         self.anyway.hide()  # a view that was never shown still counts for the width of the page
-        self.voters, self._votes = VoterChecklistCard(), 0
+        self.voters = VoterChecklistCard()
+        self._votes = 0
         self.voters.hide()
         self.voters.marked.connect(self._on_voter_marked)
         self.setLayout(
@@ -362,8 +364,11 @@ class ElectionView(QWidget):
         has_item: bool = False,
     ) -> None:
         """Show a freshly loaded election, preserving the counts being typed."""
-        self._election, self._live, self._is_paused = election, live, is_paused
-        self._following, self._preview = following, preview
+        self._election = election
+        self._live = live
+        self._is_paused = is_paused
+        self._following = following
+        self._preview = preview
         round_ = self._open_round
         number = election.round_rows[-1].number if election.round_rows else 1
         self.round_pill.set_state(_("Round {number} of {count}", number=number, count=election.rounds), "info")
@@ -465,7 +470,8 @@ class ElectionView(QWidget):
         field = next((box for box in (self.ballots, *line) if box is self.focusWidget()), None)
         if field is None:
             return lambda: None
-        before, remaining = field.text(), self._expressed - sum(box.number for box in line if box is not field)
+        before = field.text()
+        remaining = self._expressed - sum(box.number for box in line if box is not field)
 
         def set_text(text: str) -> None:
             field.setText(text)
@@ -497,7 +503,8 @@ class ElectionView(QWidget):
     @property
     def _has_no_next_round(self) -> bool:
         """Return whether no further round is due, or the meeting is closed."""
-        election, live = self._election, self._live
+        election = self._election
+        live = self._live
         is_over = live is not None and live.detail.closed_at is not None
         return election is not None and (is_over or not election.needs_next)
 
@@ -567,11 +574,14 @@ class ElectionView(QWidget):
             self.marked.emit(round_.id, party_id, is_on)
 
     def _refresh(self) -> None:
-        election, live = self._election, self._live
+        election = self._election
+        live = self._live
         if election is None or live is None:
             return
-        round_, expressed = self._open_round, self._expressed
-        present, online = max(live.snapshot.votes, self._votes), round_.online_ballots if round_ is not None else 0
+        round_ = self._open_round
+        expressed = self._expressed
+        present = max(live.snapshot.votes, self._votes)
+        online = round_.online_ballots if round_ is not None else 0
         # Online votes alone would be a partial result: show none until the ballots of the room are counted.
         awaits_room = bool(online) and present > online and not self.ballots.text()
         self.candidates.show_result(election, None if awaits_room else self._preview, expressed)
@@ -633,13 +643,13 @@ class ElectionView(QWidget):
     def _build_blocked_prompt(self, live: LiveMeetingState) -> _ElectionPrompt | None:
         """Return the prompt of a meeting that has lost its quorum or is suspended, else ``None``."""
         if self._lacks_quorum(live):
-            tone, text, detail = (
-                "bad",
-                _("The quorum is no longer reached"),
-                live_meeting_text.format_quorum_progress(live.snapshot.quorum),
-            )
+            tone = "bad"
+            text = _("The quorum is no longer reached")
+            detail = live_meeting_text.format_quorum_progress(live.snapshot.quorum)
         elif self._is_paused:
-            tone, text, detail = "warn", _("The meeting is suspended"), _("Resume the meeting to continue.")
+            tone = "warn"
+            text = _("The meeting is suspended")
+            detail = _("Resume the meeting to continue.")
         else:
             return None
         return _ElectionPrompt(tone, text, detail, _("Close the round"), is_enabled=False)

@@ -216,7 +216,8 @@ def list_key_hints(live: LiveMeetingState, point: AgendaPoint | None) -> tuple[t
     common = (*check_in_hints, ("Ctrl+N", pgettext("key", "note")), ("Ctrl+Z", pgettext("key", "undo")))
     if point is None:
         return (("F9", pgettext("key", "close")), *common)
-    method, number = ("M", pgettext("key", "voting method")), ("0 – 9", pgettext("key", "number"))
+    method = ("M", pgettext("key", "voting method"))
+    number = ("0 – 9", pgettext("key", "number"))
     rest = pgettext("key", "remaining votes")
     if point.is_done or point.is_discussion:
         return ((enter, pgettext("key", "next")), *common)

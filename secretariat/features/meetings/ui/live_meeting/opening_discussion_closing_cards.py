@@ -152,12 +152,14 @@ class OpeningCard(CardPanel):
 
     def set_known_people(self, in_office: tuple[MandateRow, ...], actor: str) -> None:
         """Set the mandate holders and the current user, whose names can be auto-completed."""
-        self._in_office, self._actor = in_office or self._in_office, actor
+        self._in_office = in_office or self._in_office
+        self._actor = actor
 
     def show_live(self, live: LiveMeetingState, finder: VoterSearchIndex) -> None:
         """Show the current quorum and the known officers, preserving typed text."""
         is_other = self._live is None or self._live.detail.meeting.id != live.detail.meeting.id
-        self._live, self._meeting_id = live, live.detail.meeting.id
+        self._live = live
+        self._meeting_id = live.detail.meeting.id
         self.chair.finder = finder
         if is_other:
             self._fill(live)
@@ -264,7 +266,8 @@ class OpeningCard(CardPanel):
 
     def _fill_chair(self, live: LiveMeetingState) -> None:
         """Fill in the recorded chair, or else the president, but only if present."""
-        detail, president = live.detail, live.detail.president_id
+        detail = live.detail
+        president = live.detail.president_id
         is_proposed = not detail.chaired_by and president is not None and live.is_present(president)
         self._chair_id = detail.chair_id or (president if is_proposed else None)
         name = detail.chaired_by or (_get_person_name(live, self._chair_id) if self._chair_id is not None else "")
@@ -414,7 +417,8 @@ class DiscussionCard(CardPanel):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(20, 16, 20, 16), spacing=10, parent=parent)
         self._is_last = False
-        self.number_pill, self.kind = Pill(), Pill()
+        self.number_pill = Pill()
+        self.kind = Pill()
         self.title = label("", "title", wrap=True)
         self.text = label("", "lead", wrap=True)
         self.next = button("", "primary", icon="right", large=True, on=self.act)

@@ -26,7 +26,8 @@ class LiveMeetingPage(LiveMeetingView):
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(context, parent)
-        self.meeting_actions, self.method_actions = LiveMeetingActions(self), LiveVotingMethodActions(self)
+        self.meeting_actions = LiveMeetingActions(self)
+        self.method_actions = LiveVotingMethodActions(self)
         self.live_query.is_already_shown = self._is_arrival
         _connect_signals(self)
 
@@ -191,7 +192,8 @@ def handle_key(page: LiveMeetingPage, event: QKeyEvent) -> bool:
 
 def _handle_election_letter(page: LiveMeetingPage, letter: str, key: Qt.Key) -> None:
     """Treat a letter as the shortcut M, I or R, or as part of an arriving member's name."""
-    election, spelling = page.election, page.name_detector
+    election = page.election
+    spelling = page.name_detector
     buttons = {Qt.Key.Key_M: election.voting_method_button, Qt.Key.Key_I: election.import_button}
     shortcut_button = (
         buttons[key] if key in buttons and buttons[key].isEnabled() and not buttons[key].isHidden() else None
@@ -213,7 +215,8 @@ def _handle_election_letter(page: LiveMeetingPage, letter: str, key: Qt.Key) -> 
 
 def _handle_vote_letter(page: LiveMeetingPage, letter: str, key: Qt.Key) -> None:
     """Treat a letter as a voting shortcut, or as part of an arriving member's name."""
-    vote, spelling = page.vote, page.name_detector
+    vote = page.vote
+    spelling = page.name_detector
     spelling.end_unless_code(letter)
     commands = {
         Qt.Key.Key_D: page.recusal.begin,

@@ -67,7 +67,8 @@ class _PersonDelegate(QStyledItemDelegate):
     def paint(
         self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
     ) -> None:
-        look, line = theme.current(), index.data(Qt.ItemDataRole.UserRole)
+        look = theme.current()
+        line = index.data(Qt.ItemDataRole.UserRole)
         rect: QRect = option.rect
         state = option.state
         painter.save()
@@ -118,7 +119,8 @@ class _PersonDelegate(QStyledItemDelegate):
     def _paint_key(painter: QPainter, rect: QRect, right: int, key: str) -> int:
         look = theme.current()
         font = look.font("caption")
-        width, height = QFontMetrics(font).horizontalAdvance(key) + 12, look.px(18)
+        width = QFontMetrics(font).horizontalAdvance(key) + 12
+        height = look.px(18)
         box = QRect(right - width, rect.center().y() - height // 2, width, height)
         painter.setPen(QPen(look.color("border_strong"), 1))
         painter.drawRoundedRect(box, 4, 4)

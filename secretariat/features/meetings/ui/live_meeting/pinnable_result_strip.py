@@ -13,8 +13,10 @@ class ResultStripSlot(QWidget):
     def __init__(self, strip: QWidget) -> None:
         super().__init__()
         strip.setProperty("is_needed", True)
-        self._strip, self.foot = strip, QWidget()
-        self._inline_layout, self._foot_layout = column(strip), column(margins=(24, 4, 24, 0))
+        self._strip = strip
+        self.foot = QWidget()
+        self._inline_layout = column(strip)
+        self._foot_layout = column(margins=(24, 4, 24, 0))
         self.setLayout(self._inline_layout)
         self.foot.setLayout(self._foot_layout)
         self.foot.hide()

@@ -36,7 +36,8 @@ from secretariat.ui.widgets.charts import Gauge, Legend
 
 FIGURE_PX = 96
 _MAIN_CHOICES = (BallotChoice.FOR, BallotChoice.AGAINST, BallotChoice.ABSTENTION)
-_ROWS_PER_COLUMN, _LONG_TEXT_LENGTH = 5, 90
+_ROWS_PER_COLUMN = 5
+_LONG_TEXT_LENGTH = 90
 
 ProjectorLine = tuple[str, str, bool]
 """``(letter, text or name, result, has won)``."""
@@ -171,7 +172,8 @@ class ProjectorWindow(QWidget):
         clear_layout(self._lines)
         column_count = min(3, -(-len(lines) // _ROWS_PER_COLUMN))
         for index, (text, figure, has_won) in enumerate(lines):
-            tone, role = "ok" if has_won else "", "hero" if column_count == 1 else "title"
+            tone = "ok" if has_won else ""
+            role = "hero" if column_count == 1 else "title"
             text_label = label(text, "title" if len(text) > _LONG_TEXT_LENGTH else role, tone=tone, wrap=True)
             parts = row((text_label, 1), label(figure, role, tone=tone), spacing=20)
             column_index, row_index = divmod(index, -(-len(lines) // column_count))

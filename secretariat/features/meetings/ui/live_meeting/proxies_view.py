@@ -124,7 +124,8 @@ def build_proxy_columns() -> tuple[TableColumn, ...]:
     )
 
 
-_NARROW_WIDTH, _MIN_TABLE_HEIGHT = 820, 176
+_NARROW_WIDTH = 820
+_MIN_TABLE_HEIGHT = 176
 _UNFINISHED = N_("This scan was ignored. Finish entering the current proxy, then scan again.")
 
 
@@ -249,7 +250,8 @@ class ProxiesView(MeetingSubview, ScanHandler):
         if detail.id != self._meeting_id:
             self._clear()
             self.status_strip.hide()
-        self._meeting_id, self._detail = detail.id, detail
+        self._meeting_id = detail.id
+        self._detail = detail
         self.dated.set_value(detail.today if detail.today <= detail.held_on else None)
         self.received.set_value(detail.today)
         # The day of receipt matters only after the last day for proxies.

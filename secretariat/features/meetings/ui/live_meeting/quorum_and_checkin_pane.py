@@ -93,7 +93,8 @@ class RollCorrectionPanel(QWidget):
 
 
 WIDTH = 336
-GAUGE_WIDTH, SMALL_GAUGE_WIDTH = 226, 140
+GAUGE_WIDTH = 226
+SMALL_GAUGE_WIDTH = 140
 _REPEAT_GUARD_MS = 1500  # An extra Enter after a name or a card must not open the meeting.
 
 
@@ -102,7 +103,8 @@ class QuorumPanel(Panel):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__("surface", margins=(16, 12, 16, 12), spacing=4, parent=parent)
-        self.title, self.pill = label(_("Quorum"), "sub"), Pill()
+        self.title = label(_("Quorum"), "sub")
+        self.pill = Pill()
         self.gauge = Gauge(GAUGE_WIDTH)
         self.legend = Legend()
         self.sentence = label("", "small", wrap=True)
@@ -230,7 +232,8 @@ class MeetingCheckInPanel(Panel):
             self._repeat_guard.start()
             is_by_video = bool(meeting.video_link) and not meeting.place and live.detail.statutes.allows_remote
             self.mode.choose((ParticipationMode.REMOTE if is_by_video else ParticipationMode.ROOM).value)
-        self._live, self._finder = live, finder
+        self._live = live
+        self._finder = finder
         self.correction.is_frozen = meeting.roll_frozen_at is not None
         for picker in (self.arrival, self.leaver, self.holder):
             picker.finder = finder
@@ -255,7 +258,8 @@ class MeetingCheckInPanel(Panel):
 
     def begin_arrival(self) -> None:
         """Switch to arrivals and focus the search field (F2)."""
-        self._previous_focus, self.arrival.has_shortcuts = None, True
+        self._previous_focus = None
+        self.arrival.has_shortcuts = True
         self.end_departure()
         self.arrival.field.setFocus()
         self.arrival.field.selectAll()
@@ -265,16 +269,17 @@ class MeetingCheckInPanel(Panel):
         if self.isEnabled():
             previous_focus = self.window().focusWidget()
             self.begin_arrival()
-            self._previous_focus, self.arrival.has_shortcuts = (
-                previous_focus,
-                False,
-            )  # « A2 » may still be meant as a count
+            # « A2 » may still be meant as a count
+            self._previous_focus = previous_focus
+            self.arrival.has_shortcuts = False
             self.arrival.field.insert(text)
         return self.isEnabled()
 
     def restore_focus(self) -> bool:
         """Move the focus back to the widget where the search began; return whether there was one."""
-        previous_focus, self._previous_focus, self.arrival.has_shortcuts = self._previous_focus, None, True
+        previous_focus = self._previous_focus
+        self._previous_focus = None
+        self.arrival.has_shortcuts = True
         if previous_focus is None or not isValid(previous_focus) or not previous_focus.isVisible():
             return False
         self.arrival.clear()
@@ -376,7 +381,8 @@ class MeetingCheckInPanel(Panel):
         )
 
     def _on_arrival_picked(self, party_id: int, with_control: bool) -> None:
-        live, is_repeat = self._live, self._repeat_guard.isActive()
+        live = self._live
+        is_repeat = self._repeat_guard.isActive()
         self._repeat_guard.start()
         if live is None:
             return

@@ -258,7 +258,8 @@ class DisputedBallotsStrip(ResultStrip):
 
     def show_doubt(self, doubt: AdvanceVoteIssue | None) -> None:
         """Show a doubt about advance ballots, or hide the strip for None."""
-        self._doubt, detail = doubt, _("The chair decides. The decision will appear in the minutes.")
+        self._doubt = doubt
+        detail = _("The chair decides. The decision will appear in the minutes.")
         if doubt is not None and doubt.set_aside > doubt.votes:
             detail += " " + _(
                 "This vote cannot be removed on its own. All {count} votes cast in advance would be discarded.",
@@ -294,7 +295,8 @@ class SlateCard(CardPanel):
         self.setVisible(bool(people))
         if (people, is_compact) == self._layout_key:
             return
-        self._layout_key, column_count = (people, is_compact), _MAX_COLUMNS - is_compact
+        self._layout_key = (people, is_compact)
+        column_count = _MAX_COLUMNS - is_compact
         clear_layout(self._grid)
         for index, (name, organisation, warning) in enumerate(people):
             labels = [

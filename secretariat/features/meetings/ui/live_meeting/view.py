@@ -42,8 +42,10 @@ from secretariat.ui.widgets.basic_controls import column, divider_line, row, wra
 from secretariat.ui.widgets.keystroke_buffer import KeystrokeBuffer
 from secretariat.ui.widgets.layout_containers import Panel
 
-NARROW_WIDTH, LOW_HEIGHT = 1200, 640
-LEFT_WIDTH, NARROW_LEFT_WIDTH = 336, 304
+NARROW_WIDTH = 1200
+LOW_HEIGHT = 640
+LEFT_WIDTH = 336
+NARROW_LEFT_WIDTH = 304
 
 
 class LiveMeetingView(Page, ScanHandler):
@@ -73,8 +75,12 @@ class LiveMeetingView(Page, ScanHandler):
         self.header.set_clock(self.app.clock.now)
         self.presence = PresenceColumn()
         self.centre = CurrentItemPane(self.context.drafts)
-        self.opening, self.closed, self.discussion = self.centre.opening, self.centre.closed, self.centre.discussion
-        self.vote, self.election, self.recusal = self.centre.vote, self.centre.election, self.centre.recusal
+        self.opening = self.centre.opening
+        self.closed = self.centre.closed
+        self.discussion = self.centre.discussion
+        self.vote = self.centre.vote
+        self.election = self.centre.election
+        self.recusal = self.centre.recusal
         self.agenda = AgendaColumn()
         self.keys = KeyHintsStrip()
         self.name_detector = TypedNameDetector(lambda text: self.finder.is_name_prefix(text), self)
@@ -102,7 +108,8 @@ class LiveMeetingView(Page, ScanHandler):
     def show_record(self, record_id: int) -> None:
         """Load and show the meeting with the given id."""
         if record_id != self.meeting_id:
-            self.live, self.current = None, ""
+            self.live = None
+            self.current = ""
             self.presence.check_in.show_status("ok", "")
         self.meeting_id = record_id
         self.agenda.notes.set_pending_text((self.context.drafts.get(self._get_note_draft_key()) or {}).get("text", ""))
@@ -203,7 +210,8 @@ class LiveMeetingView(Page, ScanHandler):
         self.header.set_association(data.association)
         self.points = build_agenda_points(data.detail.meeting.agenda, data.resolutions, data.elections)
         self.current = data.current
-        self.live.part_quorum, self.live.advance_polls = self._get_extraordinary_quorum(data), data.advance_polls
+        self.live.part_quorum = self._get_extraordinary_quorum(data)
+        self.live.advance_polls = data.advance_polls
         self.header.show_live(self.live, self.app.clock.now())
         self.presence.check_in.set_live(self.live, self.finder)
         self.presence.show_live(self.live)
@@ -302,7 +310,8 @@ class LiveMeetingView(Page, ScanHandler):
             self.choose_point(following.key)
         else:
             self.agenda.notes.submit_pending()
-            self.current, self.focus_after_load = "end", True
+            self.current = "end"
+            self.focus_after_load = True
             self.load()
 
     def next_point(self) -> AgendaPoint | None:
@@ -343,7 +352,8 @@ class LiveMeetingView(Page, ScanHandler):
 
     def toggle_agenda(self) -> None:
         """Show or hide the agenda. On a narrow window it replaces the left column."""
-        is_shown, self._is_agenda_temporary = self.agenda.isHidden(), False
+        is_shown = self.agenda.isHidden()
+        self._is_agenda_temporary = False
         if is_shown and self.width() < NARROW_WIDTH:
             self.presence.hide()  # Hide first: three columns would widen the window.
         self.agenda.setVisible(is_shown)
@@ -360,7 +370,8 @@ class LiveMeetingView(Page, ScanHandler):
 
     def take_focus(self) -> None:
         """Focus the control that continues the current step of the meeting."""
-        live, point = self.live, self.current_point()
+        live = self.live
+        point = self.current_point()
         if live is None or self.centre.is_editing:
             return
         if self.centre.is_showing(self.closed):
@@ -383,7 +394,8 @@ class LiveMeetingView(Page, ScanHandler):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Compact the panes in a small window, and hide the agenda when it is narrow."""
         super().resizeEvent(event)
-        is_narrow, is_low = self.width() < NARROW_WIDTH, self.height() < LOW_HEIGHT
+        is_narrow = self.width() < NARROW_WIDTH
+        is_low = self.height() < LOW_HEIGHT
         self.header.set_narrow(is_narrow)
         self.agenda.setVisible(not is_narrow)
         self._edge.setVisible(not is_narrow)

@@ -121,7 +121,8 @@ class VoteCountBox(QFrame):
 
     def set_value(self, value: int, detail: str, advance_count: int = 0) -> None:
         """Show a count and its caption. ``advance_count`` of the votes were cast in advance, not typed."""
-        self._value, self._typed_value = value, value - advance_count
+        self._value = value
+        self._typed_value = value - advance_count
         self.figure.setText(str(value))
         self.detail.setText(detail)
         self.setAccessibleName(f"{_(self.choice.label)} : {value}")
@@ -222,7 +223,8 @@ class CountsPanel(QWidget):
         result = figures or preview.decision
         advance_tally = sum((count.tally for count in entry.advance), VoteTally())
         for choice, box in self.boxes.items():
-            votes, advance_count = tally.get_votes(choice), advance_tally.get_votes(choice)
+            votes = tally.get_votes(choice)
+            advance_count = advance_tally.get_votes(choice)
             caption = "" if choice in _BLANK_AND_NULL else live_meeting_text.format_vote_share(votes, tally)
             if choice is BallotChoice.ABSTENTION:
                 caption = _("not among the votes cast")
@@ -282,7 +284,8 @@ class VoteBreakdownCell(VoteCountField):
 
     def __init__(self, group: CountGroup, choice: BallotChoice, name: str) -> None:
         super().__init__(name, 64)
-        self._group, self.choice = group, choice
+        self._group = group
+        self.choice = choice
         self.textEdited.connect(lambda text: self.changed.emit(self._group, self.choice, int(text or 0)))
 
     def show_votes(self, votes: int | None) -> None:
@@ -351,7 +354,8 @@ class VoteBreakdownTable(CardPanel):
 
     def _build(self, groups: Sequence[CountGroup], choices: Sequence[BallotChoice], is_locked: bool) -> None:
         clear_layout(self._grid)
-        self._cells, self._votes = {}, {}
+        self._cells = {}
+        self._votes = {}
         has_colleges = any(college for college, _way in groups)
         heads = [_("By college") if has_colleges else _("By attendance mode")]
         heads += [*(_(choice.label) for choice in choices), _("Votes")]

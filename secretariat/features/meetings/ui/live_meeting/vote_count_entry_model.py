@@ -66,7 +66,8 @@ class VoteCountEntryModel:
     def merge_edits_from(self, previous: VoteCountEntryModel) -> None:
         """Apply the unsaved edits of a previous entry for the same vote on top of the saved counts."""
         counts = merge_edited_counts(previous.baseline, previous.typed_counts(), self.baseline)
-        self.counts, self.is_changed = {(count.college, count.counted_as): count.tally for count in counts}, True
+        self.counts = {(count.college, count.counted_as): count.tally for count in counts}
+        self.is_changed = True
 
     def update_presence(self, snapshot: PresenceSnapshot) -> None:
         """Update the electorate from current attendance. Members who already voted stay in it."""
@@ -112,7 +113,8 @@ class VoteCountEntryModel:
 
     def compute_preview(self, casting: BallotChoice | None = None) -> VoteResultPreview:
         """Compute the result that would be proclaimed, and any obstacle; ``casting`` is the chair's vote."""
-        tally, present = self.tally(), self.voters.votes
+        tally = self.tally()
+        present = self.voters.votes
         detail = self.detail
         scales = replace(detail.scales, bases=self.voters.bases)
         try:
@@ -132,9 +134,11 @@ class VoteCountEntryModel:
                 present=present,
             )
         elif difference > 0:
-            obstacle, needs_explanation = _format_missing_votes(difference), True
+            obstacle = _format_missing_votes(difference)
+            needs_explanation = True
         elif self.detail.obstacle is not None and not self.is_changed and self.detail.needs_explanation:
-            obstacle, needs_explanation = translate_reason(self.detail.obstacle), True
+            obstacle = translate_reason(self.detail.obstacle)
+            needs_explanation = True
         elif decision is None and self.detail.obstacle is not None:
             obstacle = translate_reason(self.detail.obstacle)
         elif decision is not None and decision.awaits_casting:

@@ -117,7 +117,8 @@ class RecusalPanel(CardPanel):
 
 def format_secret_ballot_rule(detail: VoteDetail) -> str:
     """State how many voters can impose a secret ballot, with the article of the statutes."""
-    needed, article = detail.secret_if_asked_by, detail.secret_article
+    needed = detail.secret_if_asked_by
+    article = detail.secret_article
     if needed is None:
         text = _("Nobody can impose a secret ballot")
     else:

@@ -282,9 +282,13 @@ class VoteView(QWidget):
         if not is_same:
             self.explanation.clear()
             self.explanation.setPlaceholderText(_("Reason for the difference from the votes present"))
-            self._chosen_casting, self._is_skipping = None, False
+            self._chosen_casting = None
+            self._is_skipping = False
             self._current_choice = BallotChoice.FOR
-        self.entry, self._next, self._snapshot, self._is_paused = fresh, following, snapshot, is_paused
+        self.entry = fresh
+        self._next = following
+        self._snapshot = snapshot
+        self._is_paused = is_paused
         self.slate = slate
         self.slate_card.show_list(slate, is_compact=self._is_compact)
         self.card.show_resolution(detail, count, slate, allows_import=allows_import)
@@ -297,7 +301,8 @@ class VoteView(QWidget):
         """Update the votes present after an arrival or departure."""
         if self.entry is not None and self.entry.detail.has_ended:
             snapshot = self._snapshot or snapshot
-        self._snapshot, self._is_paused = snapshot, is_paused
+        self._snapshot = snapshot
+        self._is_paused = is_paused
         if self.entry is not None and self.entry.detail.resolution.state in _NOT_DONE:
             self.entry.update_presence(snapshot)
             self._refresh()
@@ -346,7 +351,8 @@ class VoteView(QWidget):
 
     def create_restore_point(self) -> Callable[[], None]:
         """Return a function that restores the current counts, selected choice and focus."""
-        box, counts = self._current_choice, dict(self.entry.counts if self.entry is not None else {})
+        box = self._current_choice
+        counts = dict(self.entry.counts if self.entry is not None else {})
         had_focus = self.window().focusWidget()
 
         def restore() -> None:
@@ -354,7 +360,8 @@ class VoteView(QWidget):
             if had_focus is not None and isValid(had_focus):
                 had_focus.setFocus()
             if self.entry is not None and self.is_running and self.entry.counts != counts:
-                self.entry.counts, self.entry.is_changed = counts, True
+                self.entry.counts = counts
+                self.entry.is_changed = True
                 self._on_counts_changed()
 
         return restore
@@ -469,12 +476,15 @@ class VoteView(QWidget):
     # Painting
 
     def _refresh(self) -> None:
-        entry, snapshot = self.entry, self._snapshot
+        entry = self.entry
+        snapshot = self._snapshot
         if entry is None or snapshot is None:
             return
-        resolution, preview = entry.detail.resolution, entry.compute_preview(self._chosen_casting)
+        resolution = entry.detail.resolution
+        preview = entry.compute_preview(self._chosen_casting)
         is_done = resolution.state not in _NOT_DONE
-        has_ballots, by_name = resolution.method in _BALLOT_METHODS, resolution.method is VoteProcedure.ROLL_CALL
+        has_ballots = resolution.method in _BALLOT_METHODS
+        by_name = resolution.method is VoteProcedure.ROLL_CALL
         is_locked = is_done or entry.has_colleges or by_name
         self._update_status(preview, is_done)
         self.card.show_advance_warning("" if is_done else format_advance_voters_present(entry.detail, snapshot))
@@ -485,7 +495,8 @@ class VoteView(QWidget):
         self.table.setVisible((not has_ballots or entry.has_colleges) and not resolution.result_text)
 
     def _update_status(self, preview: VoteResultPreview, is_done: bool) -> None:
-        entry, snapshot = self.entry, self._snapshot
+        entry = self.entry
+        snapshot = self._snapshot
         assert entry is not None
         assert snapshot is not None
         resolution = entry.detail.resolution

@@ -75,7 +75,8 @@ class VoterChecklistCard(CardPanel):
         """Show the given voters of a resolution or election round while it is open."""
         if (method, state) != (self._method, self._state):
             self._reset()
-        self._method, self._state = method, state
+        self._method = method
+        self._state = state
         self.list.takes_enter = method is not VoteProcedure.ROLL_CALL
         has_list = method in (VoteProcedure.ROLL_CALL, VoteProcedure.PAPER, VoteProcedure.SECRET)
         self.setVisible(has_list and state is ResolutionState.OPEN)
@@ -157,11 +158,17 @@ class VoterChecklistCard(CardPanel):
             )
             if part
         )
-        picture, token, right = _ICONS.get(voter.way, "globe"), "text2", ""
+        picture = _ICONS.get(voter.way, "globe")
+        token = "text2"
+        right = ""
         if voter.choice is not None:
-            picture, token, right = "checkcircle", CHOICE_COLORS[voter.choice], _(CHOICE_LABELS[voter.choice])
+            picture = "checkcircle"
+            token = CHOICE_COLORS[voter.choice]
+            right = _(CHOICE_LABELS[voter.choice])
         elif voter.has_voted:
-            picture, token, right = "checkcircle", "ok", _("has voted")
+            picture = "checkcircle"
+            token = "ok"
+            right = _("has voted")
         return PersonLine(
             id=voter.party_id,
             icon=picture,

@@ -28,7 +28,9 @@ class LiveVotingMethodActions:
     """Change how the current agenda point is voted."""
 
     def __init__(self, page: LiveMeetingView) -> None:
-        self._page, self._context, self._app = page, page.context, page.app
+        self._page = page
+        self._context = page.context
+        self._app = page.app
 
     @cached_property
     def popup(self) -> VotingMethodPopup:
@@ -41,7 +43,8 @@ class LiveVotingMethodActions:
 
     def show_methods(self) -> None:
         """Open the list of voting methods with the suggested one focused (M)."""
-        page, point = self._page, self._page.current_point()
+        page = self._page
+        point = self._page.current_point()
         tag = (
             page.vote.card.voting_method_button
             if page.centre.is_showing(page.vote)
@@ -88,7 +91,8 @@ class LiveVotingMethodActions:
         """Open the dialog for the candidates of the current item, then go to its election."""
         from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 
-        page, point = self._page, self._page.current_point()
+        page = self._page
+        point = self._page.current_point()
         if page.live is not None and point is not None and point.item is not None:
             dialog = ElectionSetupDialog(self._context, page, page.live.detail.meeting, point.item, kind)
             dialog.finished.connect(lambda _result: self._go_to_election(point))
@@ -96,7 +100,8 @@ class LiveVotingMethodActions:
 
     def elect_officers(self) -> None:
         """Open the result of the current election if it is over, or else a new one."""
-        page, point = self._page, self._page.current_point()
+        page = self._page
+        point = self._page.current_point()
         item = point.item if point is not None else None
         is_election = item is not None and (
             item.subject is AgendaSubject.ELECTION or is_office_election_title(item.title)
@@ -109,10 +114,14 @@ class LiveVotingMethodActions:
 
     def print_ballots(self) -> None:
         """Open the print preview of the ballots for the current vote, one per voter."""
-        page, point, writing = self._page, self._page.current_point(), self._app.minutes
+        page = self._page
+        point = self._page.current_point()
+        writing = self._app.minutes
         if page.live is None or point is None:
             return
-        meeting, election, resolution = page.live.detail.meeting, point.election, point.resolution
+        meeting = page.live.detail.meeting
+        election = point.election
+        resolution = point.resolution
 
         def write(target: Target, progress: Progress) -> int:
             if election is not None:
@@ -126,7 +135,9 @@ class LiveVotingMethodActions:
         preview_print(self._context, page, write, title=name, file_name=f"{name}.pdf", progress_title=title)
 
     def _go_to_election(self, point: AgendaPoint) -> None:
-        page, voting, meeting_id = self._page, self._app.voting, self._page.meeting_id
+        page = self._page
+        voting = self._app.voting
+        meeting_id = self._page.meeting_id
 
         def on_loaded(elections: tuple[ElectionRow, ...]) -> None:
             election = next((row for row in elections if row.agenda_item_id == point.item_id), None)

@@ -62,9 +62,11 @@ class VotingMethodPopup(QFrame):
         clear_layout(self._rows)
         self.rows = {}
         for number, (method, (icon, hint)) in enumerate(_ICONS_AND_HINTS.items(), start=1):
-            name, description = _(method.label), disabled.get(method) or _(hint)
+            name = _(method.label)
+            description = disabled.get(method) or _(hint)
             if is_election and method is VotingMethod.FOR_AGAINST:
-                name, description = _("By name"), _("each voter picks as many names as there are seats")
+                name = _("By name")
+                description = _("each voter picks as many names as there are seats")
             method_button = self.rows[method] = RowButton()
             tick = [ThemedIcon("check", "accent_text", 16)] if method is current else []
             labels = column(
@@ -115,7 +117,8 @@ class VotingMethodPopup(QFrame):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Choose a method by digit, move with the arrows, and close on Escape or a letter."""
-        digit, key = get_key_digit(event), Qt.Key(event.key())
+        digit = get_key_digit(event)
+        key = Qt.Key(event.key())
         if digit and 1 <= int(digit) <= len(self.rows):
             list(self.rows.values())[int(digit) - 1].click()
         elif key in _STEPS:

@@ -49,7 +49,9 @@ class _MinutesSuggestionDelegate(QStyledItemDelegate):
         return QSize(0, theme.current().px(32 if self._owner.suggestions[index.row()].icon else 40))
 
     def paint(self, painter: QPainter, option: Any, index: QModelIndex | QPersistentModelIndex) -> None:
-        look, suggestion, box = theme.current(), self._owner.suggestions[index.row()], QRectF(option.rect)
+        look = theme.current()
+        suggestion = self._owner.suggestions[index.row()]
+        box = QRectF(option.rect)
         is_current = bool(option.state & QStyle.StateFlag.State_Selected) and self._owner.should_highlight_current()
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
@@ -57,7 +59,8 @@ class _MinutesSuggestionDelegate(QStyledItemDelegate):
             painter.setPen(Qt.PenStyle.NoPen)
             painter.setBrush(look.color("selected" if is_current else "hover"))
             painter.drawRoundedRect(box, 6, 6)
-        ratio, size = self._owner.devicePixelRatioF(), look.px(16 if suggestion.icon else 28)
+        ratio = self._owner.devicePixelRatioF()
+        size = look.px(16 if suggestion.icon else 28)
         picture = (
             icon_pixmap(suggestion.icon, "text2", size, ratio)
             if suggestion.icon
@@ -137,7 +140,8 @@ class MinutesCompleter(QObject):
         self, text: MinutesTextEdit, *, hour: Callable[[], datetime | None], correct: Callable[[], object]
     ) -> None:
         super().__init__(text)
-        self._text, self._hour = text, hour
+        self._text = text
+        self._hour = hour
         self.speakers = SpeakerIndex()
         self.additions: Sequence[MinutesSuggestion] = ()
         self.correction: Callable[[], str] = str
@@ -207,7 +211,8 @@ class MinutesCompleter(QObject):
                 cursor.insertText(" ", get_char_format())
 
     def _handle_key(self, event: QKeyEvent) -> bool:
-        key, popup = event.key(), self.list
+        key = event.key()
+        popup = self.list
         self._add_space_after_name(event.text())
         # open the paragraph after a fact first, so that this does not count as typing
         cursor = self._text.textCursor()
@@ -234,9 +239,11 @@ class MinutesCompleter(QObject):
         return True
 
     def _update_suggestions(self) -> None:
-        is_typing, self._is_typing = self._is_typing, False
+        is_typing = self._is_typing
+        self._is_typing = False
         cursor = self._text.textCursor()
-        line, offset = cursor.block().text(), cursor.positionInBlock()
+        line = cursor.block().text()
+        offset = cursor.positionInBlock()
         suggestions: list[MinutesSuggestion] = []
         self._is_slash = is_typing and self._text.is_in_free_text() and _SLASH.search(line[:offset]) is not None
         if self._is_slash:
@@ -267,7 +274,8 @@ class MinutesCompleter(QObject):
         if not suggestions:
             self.list.hide()
             return
-        text, popup = self._text, self.list
+        text = self._text
+        popup = self.list
         self._list_position = text.textCursor().position()
         popup.show_suggestions(suggestions)
         popup.setFixedWidth(min(theme.current().px(width), text.width() - 16))
@@ -312,7 +320,8 @@ class MinutesCompleter(QObject):
     def _update_popups(self, _value: int = 0) -> None:
         """Move the toolbars to the cursor, and hide the suggestion list if the cursor has moved."""
         text = self._text
-        cursor, is_open = text.textCursor(), text.hasFocus() and not text.isReadOnly()
+        cursor = text.textCursor()
+        is_open = text.hasFocus() and not text.isReadOnly()
         if cursor.position() != self._list_position:
             self.list.hide()
         has_marks = is_open and cursor.hasSelection() and text.is_in_free_text()

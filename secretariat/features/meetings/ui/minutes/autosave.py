@@ -30,7 +30,9 @@ class MinutesAutosaver(QObject):
         self, context: UiContext, meeting_id: int, get_editor_text: Callable[[], str], parent: QObject
     ) -> None:
         super().__init__(parent)
-        self._context, self._app, self._meeting_id = context, context.opened, meeting_id
+        self._context = context
+        self._app = context.opened
+        self._meeting_id = meeting_id
         self._get_editor_text = get_editor_text
         self._draft_name = f"minutes:{meeting_id}"
         self.saved_text: str | None = None  # the last text read from the database
@@ -46,9 +48,12 @@ class MinutesAutosaver(QObject):
     def text(self) -> str:
         """Return the current text, including unsaved edits."""
         if self._is_edited:
-            typed, self._is_edited = self._get_editor_text(), False
+            typed = self._get_editor_text()
+            self._is_edited = False
             if typed != self._displayed_text:
-                self._text, self._displayed_text, self.needs_save = typed, typed, True
+                self._text = typed
+                self._displayed_text = typed
+                self.needs_save = True
         return self._text
 
     @property
@@ -67,7 +72,9 @@ class MinutesAutosaver(QObject):
 
     def replace(self, text: str) -> None:
         """Replace the whole text and save it at once."""
-        self._text, self._is_edited, self.needs_save = text, False, True
+        self._text = text
+        self._is_edited = False
+        self.needs_save = True
         self.changed.emit()
         self.save_now()
 
@@ -109,8 +116,10 @@ class MinutesAutosaver(QObject):
         if not self.needs_save:
             self.changed.emit()
             return
-        self.needs_save, self._last_request_id = False, self._last_request_id + 1
-        request_id, writing = self._last_request_id, self._app.minutes
+        self.needs_save = False
+        self._last_request_id = self._last_request_id + 1
+        request_id = self._last_request_id
+        writing = self._app.minutes
 
         def work(_progress: object) -> bool:
             if request_id != self._last_request_id:  # « Try again » on an older request would restore an older text
@@ -136,7 +145,8 @@ class MinutesAutosaver(QObject):
     def _on_saved(self, sent: str, is_saved: bool) -> None:
         if not is_saved:
             return
-        self._job, self.has_failed = None, False
+        self._job = None
+        self.has_failed = False
         self.has_conflict = False
         self.saved_text = sent
         self._base = sent
@@ -157,6 +167,8 @@ class MinutesAutosaver(QObject):
 
     def _on_job_ended(self) -> None:
         if self._job is not None and self._job is self.sender():  # the job ended without a result
-            self._job, self.needs_save, self.has_failed = None, True, True
+            self._job = None
+            self.needs_save = True
+            self.has_failed = True
             self._store_draft()
             self.changed.emit()

@@ -15,7 +15,9 @@ from secretariat.ui import theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.widgets.rich_text_blocks import get_fact_key
 
-PAGE_WIDTH, LEFT_MARGIN, RIGHT_MARGIN = 752, 84, 60
+PAGE_WIDTH = 752
+LEFT_MARGIN = 84
+RIGHT_MARGIN = 60
 BADGE_SIZE = 20
 _ALIGN_LEFT = int(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
 _ALIGN_RIGHT = int(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
@@ -30,7 +32,9 @@ class PaintedFact(NamedTuple):
 
 def find_fact_bounds(block: QTextBlock) -> tuple[QTextBlock, QTextBlock]:
     """Return the first and last text blocks of the fact that contains ``block``."""
-    key, first, last = get_fact_key(block), block, block
+    key = get_fact_key(block)
+    first = block
+    last = block
     while key and get_fact_key(first.previous()) == key:
         first = first.previous()
     while key and get_fact_key(last.next()) == key:
@@ -64,13 +68,15 @@ def paint_page(
 
     ``facts`` and ``numbers`` (of missing items) are keyed by fact key.
     """
-    look, viewport = theme.current(), text.viewport()
+    look = theme.current()
+    viewport = text.viewport()
     painter = QPainter(viewport)
     painter.fillRect(area, look.color("surface"))
     for x in (0, viewport.width() - 1):
         painter.fillRect(QRectF(x, area.top(), 1, area.height()), look.color("border"))
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-    left, right = look.px(LEFT_MARGIN), viewport.width() - look.px(RIGHT_MARGIN)
+    left = look.px(LEFT_MARGIN)
+    right = viewport.width() - look.px(RIGHT_MARGIN)
     for key, first, last in _iter_visible_facts(text, area):
         if key not in facts:
             continue
@@ -118,7 +124,8 @@ def _paint_card(
     *,
     is_incomplete: bool,
 ) -> None:
-    look, below = theme.current(), get_block_rect(text, last)
+    look = theme.current()
+    below = get_block_rect(text, last)
     card = QRectF(head.left(), round(head.top()) - look.px(10), head.width(), 0)
     card.setBottom(round(below.bottom()) + look.px(9))
     edge = card.adjusted(0.5, 0.5, -0.5, -0.5)

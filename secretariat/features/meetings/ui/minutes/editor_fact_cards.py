@@ -48,7 +48,8 @@ class FactLayout(NamedTuple):
 
 def build_fact_layout(entry: MinutesEntry) -> FactLayout:
     """Build the lines and decoration with which the minutes editor displays a fact."""
-    fact, key = entry.fact, entry.key
+    fact = entry.fact
+    key = entry.key
     if is_result_missing(fact):
         return _build_empty_boxes_card(entry, fact)
     if isinstance(fact, ResolutionFact | ElectionFact):
@@ -76,7 +77,8 @@ def is_result_missing(fact: object) -> TypeGuard[AwaitedFact | ResolutionFact | 
 
 
 def _build_empty_boxes_card(entry: MinutesEntry, fact: AwaitedFact | ResolutionFact | ElectionFact) -> FactLayout:
-    inside, box = RichLineStyle(entry.key, left=18, right=14, bottom=3), "[      ]".replace(" ", "\u00a0")
+    inside = RichLineStyle(entry.key, left=18, right=14, bottom=3)
+    box = "[      ]".replace(" ", "\u00a0")
     election = fact.election if isinstance(fact, ResolutionFact) else fact if isinstance(fact, ElectionFact) else None
     is_election = election is not None or (isinstance(fact, AwaitedFact) and fact.is_election)
     if is_election:

@@ -73,7 +73,9 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
-_OUTLINE_WIDTH, _SIDE_WIDTH, _WIDE = 220, 304, 1270
+_OUTLINE_WIDTH = 220
+_SIDE_WIDTH = 304
+_WIDE = 1270
 
 
 def is_minutes_only_change(changes: Changes) -> bool:
@@ -93,7 +95,8 @@ class MinutesView(Panel):
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__("window", margins=(0,), spacing=0, parent=parent)
-        self._context, self._app = context, context.opened
+        self._context = context
+        self._app = context.opened
         self.detail: MeetingDetail | None = None
         self.autosaver: MinutesAutosaver | None = None
         self._page: MinutesEditorData | None = None
@@ -104,7 +107,8 @@ class MinutesView(Panel):
         self.workflow = MinutesWorkflow(context, self, self.save_now)
         self.top = MinutesHeader(context, self.workflow)
         self.signed = FinishedMinutesPanel(context, self.workflow)
-        self.outline, self.missing = MinutesOutline(self.text), MissingItemsPanel()
+        self.outline = MinutesOutline(self.text)
+        self.missing = MissingItemsPanel()
         self.guide = MissingItemNavigator(context, self)
         self.outline_button = button(
             _("Plan"), icon="list", on=lambda: self.show_side_panel(self.outline, may_close=True)
@@ -127,7 +131,8 @@ class MinutesView(Panel):
         self._side = wrap_layout(row(divider_line(vertical=True), (self.missing, 1), (self.signed, 1), spacing=0))
         middle = column(self.detached_strip, self.conflict_strip, (self._middle, 1), spacing=0)
         self.add(self.top, divider_line(), (row(self._left, (middle, 1), self._side, spacing=0), 1))
-        self._facts_query, self._text_query = LiveQuery(self, context), LiveQuery(self, context)
+        self._facts_query = LiveQuery(self, context)
+        self._text_query = LiveQuery(self, context)
         self._facts_query.is_already_shown = is_minutes_only_change
         self.top.left.connect(self.left)
         self.top.missing_requested.connect(self.guide.go_first)
@@ -141,7 +146,8 @@ class MinutesView(Panel):
 
     def open_meeting(self, detail: MeetingDetail) -> None:
         """Show or refresh the minutes of a meeting, first saving any text typed for another meeting."""
-        is_other, self.detail = self.detail is None or self.detail.id != detail.id, detail
+        is_other = self.detail is None or self.detail.id != detail.id
+        self.detail = detail
         self.workflow.detail = detail
         self.top.open_meeting(detail)
         self.signed.open_meeting(detail)
@@ -205,7 +211,8 @@ class MinutesView(Panel):
     # Loading
 
     def _on_minutes_loaded(self, minutes: MinutesRow) -> None:
-        before, self._row = self._row, minutes
+        before = self._row
+        self._row = minutes
         if before is not None and (before.chaired_by, before.secretary) != (minutes.chaired_by, minutes.secretary):
             self._facts_query.refresh()
         assert self.autosaver is not None
@@ -216,10 +223,12 @@ class MinutesView(Panel):
         self._refresh()
 
     def _refresh(self) -> None:
-        page, autosaver = self._page, self.autosaver
+        page = self._page
+        autosaver = self.autosaver
         if page is None or autosaver is None or autosaver.saved_text is None:
             return
-        meeting, is_signed = page.live_meeting.meeting, self.minutes_state in LOCKED_MINUTES
+        meeting = page.live_meeting.meeting
+        is_signed = self.minutes_state in LOCKED_MINUTES
         is_locked = is_signed or not self._app.store.can_write(Permission.SECRETARIAT)
         body = autosaver.saved_text if is_signed else autosaver.text
         has_fact_links = is_linked_to_facts(page.facts, body)
@@ -330,8 +339,10 @@ class MinutesView(Panel):
             (self.outline.lines.setFocus if self._open_panel is self.outline else self.take_focus)()
 
     def _lay_out(self) -> None:
-        look, is_signed = theme.current(), self.minutes_state in LOCKED_MINUTES
-        is_wide, is_begun = self.width() >= look.px(_WIDE), self._middle.currentIndex() == 0
+        look = theme.current()
+        is_signed = self.minutes_state in LOCKED_MINUTES
+        is_wide = self.width() >= look.px(_WIDE)
+        is_begun = self._middle.currentIndex() == 0
         self._left.setFixedWidth(look.px(_OUTLINE_WIDTH) + 1)
         self._side.setFixedWidth(look.px(_SIDE_WIDTH) + 1)
         self._left.setVisible(is_begun and (is_wide or self._open_panel is self.outline))
@@ -384,7 +395,8 @@ class MissingItemNavigator(QObject):
 
     def __init__(self, context: UiContext, view: MinutesView) -> None:
         super().__init__(view)
-        self._context, self._view = context, view
+        self._context = context
+        self._view = view
         self._checks: tuple[MinutesCheck, ...] = ()
         self._checked: tuple[MinutesEditorData, str, bool] | None = None
         self.missing: list[MinutesCheck] = []
@@ -445,7 +457,8 @@ class MissingItemNavigator(QObject):
 
     def go_to_item(self, index: int) -> None:
         """Show a missing item and focus the control that fixes it."""
-        view, check = self._view, self.missing[index]
+        view = self._view
+        check = self.missing[index]
         self._remember_position()
         self._current = check
         view.missing.show_checks(self._checks, index)
@@ -459,7 +472,8 @@ class MissingItemNavigator(QObject):
     @needs(Permission.SECRETARIAT)
     def open_fix(self, check: MinutesCheck) -> None:
         """Go to the paragraph, dialog or page where a missing item can be fixed."""
-        view, detail = self._view, self._view.detail
+        view = self._view
+        detail = self._view.detail
         if detail is None or view.text.isReadOnly():
             return
         self._remember_position()
@@ -504,7 +518,8 @@ class MissingItemNavigator(QObject):
         text = self._view.text
         was_led = self._was_writing and self._current is not None and self._current.goal is MinutesFixTarget.TEXT
         if self._return_position is None or (text.is_in_free_text() and not was_led):
-            self._return_position, self._was_writing = text.capture_position(), text.is_in_free_text()
+            self._return_position = text.capture_position()
+            self._was_writing = text.is_in_free_text()
 
     def go_back(self) -> None:
         """Return to the line of the minutes that was being edited."""

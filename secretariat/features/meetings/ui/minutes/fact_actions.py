@@ -73,7 +73,9 @@ class MinutesFactActions(QObject):
 
     def __init__(self, context: UiContext, text: MinutesTextEdit, save: Callable[[], object]) -> None:
         super().__init__(text)
-        self._context, self._text, self._save = context, text, save
+        self._context = context
+        self._text = text
+        self._save = save
         self.page: MinutesEditorData | None = None
         self.suggestions = MinutesCompleter(text, hour=self._compute_cursor_time, correct=self.correct_current_fact)
         self.suggestions.correction = lambda: _("Edit") if self._build_correction_suggestions() else ""
@@ -98,8 +100,10 @@ class MinutesFactActions(QObject):
 
     def show_page(self, page: MinutesEditorData, *, is_linked_to_facts: bool) -> list[MinutesSuggestion]:
         """Set the facts to work on and return the additions that can be inserted into the text."""
-        self.page, self.suggestions.speakers = page, page.speakers
-        is_closed, state = page.live_meeting.closed_at is not None, page.live_meeting.meeting.state
+        self.page = page
+        self.suggestions.speakers = page.speakers
+        is_closed = page.live_meeting.closed_at is not None
+        state = page.live_meeting.meeting.state
         is_held = state not in (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
         has_texts = any(item.resolutions for item in page.facts.all_items) and not page.facts.has_failed
         is_after = is_linked_to_facts and is_held
@@ -143,7 +147,8 @@ class MinutesFactActions(QObject):
         page = self.page
         assert page is not None
         self._save()
-        meeting, position = page.live_meeting.meeting, self._text.capture_position()
+        meeting = page.live_meeting.meeting
+        position = self._text.capture_position()
         starts_at = datetime.combine(meeting.held_on, meeting.starts or time.min, ZoneInfo(meeting.time_zone))
         last = next(
             (entry for entry in self._text.find_preceding_facts() if entry.kind is not MinutesEntryKind.ANNEX), None
@@ -260,7 +265,8 @@ class MinutesFactActions(QObject):
             self._choose(suggestions)
 
     def _build_correction_suggestions(self) -> list[MinutesSuggestion]:
-        entry, page = self._text.current_fact(), self.page
+        entry = self._text.current_fact()
+        page = self.page
         if entry is None or page is None or self._text.isReadOnly():
             return []
         return [
@@ -271,7 +277,8 @@ class MinutesFactActions(QObject):
     def _list_corrections(
         self, entry: MinutesEntry, page: MinutesEditorData
     ) -> list[tuple[str, Callable[[facts.MinutesLocation], object]]]:
-        fact, is_open = entry.fact, page.live_meeting.meeting.state is MeetingState.OPEN
+        fact = entry.fact
+        is_open = page.live_meeting.meeting.state is MeetingState.OPEN
         if is_result_missing(fact):
             return [("", partial(typed_up.open_result_dialog, fact=fact))]
         if isinstance(fact, ItemFact) and fact.id and not is_open:
@@ -370,7 +377,8 @@ class MinutesFactActions(QObject):
     @needs(Permission.SECRETARIAT)
     def apply_default(self, check: MinutesCheck) -> None:
         """Fill a missing item with its default: the standard resolution text or the usual mandate end date."""
-        writing, usual = self._context.opened.minutes, check.suggestion
+        writing = self._context.opened.minutes
+        usual = check.suggestion
         self._save()
         if isinstance(usual, date):
             act(self._context, lambda _p: writing.set_mandate_end(check.subject_id, usual), owner=self)

@@ -88,7 +88,8 @@ class MinutesLocation:
 
     def watch(self, dialog: FactDialog, read: Callable[[MinutesEditorData], object]) -> None:
         """Make a dialog refuse to save if someone else has changed the fact that ``read`` picks from the page."""
-        shown, minutes = (read(self.page),), self.context.opened.minutes
+        shown = (read(self.page),)
+        minutes = self.context.opened.minutes
         dialog.check_unchanged = lambda: check_value_unchanged(shown, (read(minutes.page(self.meeting_id)),))
 
     def build_draft_name(self, kind: str, number: int | None = None) -> str:
@@ -115,7 +116,8 @@ class MinutesLocation:
 
 def open_movement_dialog(location: MinutesLocation, movement_id: int | None = None) -> FactDialog:
     """Open a dialog to add a forgotten arrival or departure, or to correct ``movement_id``."""
-    detail, writing = location.page.live_meeting, location.context.opened.minutes
+    detail = location.page.live_meeting
+    writing = location.context.opened.minutes
     existing = next((movement for movement in detail.movements if movement.id == movement_id), None)
     people = [
         NameChoice(
@@ -200,10 +202,8 @@ def open_pause_dialog(location: MinutesLocation, pause_id: int | None = None) ->
 
 def open_note_dialog(location: MinutesLocation, note_id: int) -> FactDialog:
     """Open a dialog to edit or remove a note taken during the meeting."""
-    writing, note = (
-        location.context.opened.minutes,
-        next(candidate for candidate in location.page.live_meeting.notes if candidate.id == note_id),
-    )
+    writing = location.context.opened.minutes
+    note = next(candidate for candidate in location.page.live_meeting.notes if candidate.id == note_id)
     dialog = location.build_dialog(_("Note for the minutes"))
     dialog.form.add_paragraphs("text", _("Text"), required=True)
     dialog.add_secondary_action(_("Remove the note"), partial(writing.delete_note, note_id))
@@ -218,8 +218,10 @@ def open_note_dialog(location: MinutesLocation, note_id: int) -> FactDialog:
 
 def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactDialog:
     """Open a dialog to correct the meeting's officers, title, place, and opening and closing times."""
-    facts, detail = location.page.facts, location.page.live_meeting
-    initial_values, is_closed = get_opening_values(facts, detail), detail.closed_at is not None
+    facts = location.page.facts
+    detail = location.page.live_meeting
+    initial_values = get_opening_values(facts, detail)
+    is_closed = detail.closed_at is not None
     # Until the meeting is held, its own form changes what the convocation announces.
     is_held = detail.meeting.state in HELD_MEETING_STATES
     dialog = location.build_dialog(_("Officers, place and times"), height=540 if is_held else 400)
@@ -318,7 +320,8 @@ def open_annex_dialog(location: MinutesLocation) -> FactDialog | None:
 
     If no document is left to annex, ask for a file directly and return None.
     """
-    app, annexed_digests = location.context.opened, {annex.digest for annex in location.page.facts.annexes}
+    app = location.context.opened
+    annexed_digests = {annex.digest for annex in location.page.facts.annexes}
     documents = {
         document.id: document
         for document in location.page.live_meeting.meeting.documents
@@ -360,7 +363,8 @@ def _annex_file(location: MinutesLocation) -> None:
         return
 
     def work(progress: Progress) -> int:
-        content, title = read_attachment_file(path, progress), path.stem.replace("_", " ").strip() or path.name
+        content = read_attachment_file(path, progress)
+        title = path.stem.replace("_", " ").strip() or path.name
         return location.context.opened.minutes.add_annex(
             AddAnnex(
                 meeting_id=location.meeting_id, title=title, file_name=path.name, content=content, spot=location.spot

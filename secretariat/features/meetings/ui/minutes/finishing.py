@@ -36,7 +36,9 @@ from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SIZE = QSize(520, 340)
-_MAX_VISIBLE_ITEMS, _ITEM_HEIGHT = 5, 24  # for the list of missing items
+# for the list of missing items
+_MAX_VISIBLE_ITEMS = 5
+_ITEM_HEIGHT = 24
 
 
 def build_icon_row(icon: str, tone: str, text: str) -> QHBoxLayout:
@@ -62,8 +64,11 @@ class _StepDialog(ModalDialog):
         size: QSize = _SIZE,
     ) -> None:
         super().__init__(parent, title, detail.title, size=size)
-        self._context, self._app, self._detail = context, context.opened, detail
-        self._perform, self._on_done = perform, on_done
+        self._context = context
+        self._app = context.opened
+        self._detail = detail
+        self._perform = perform
+        self._on_done = on_done
         self._is_draft_attached = False
         self.error_strip = ResultStrip("bad", "")
         self.form = FormWidget()
@@ -82,7 +87,9 @@ class _StepDialog(ModalDialog):
         if not self.form.validate_all():
             self.form.focus(self.form.invalid_keys()[0])
             return
-        app, perform, values = self._app, self._perform, self.form.values()
+        app = self._app
+        perform = self._perform
+        values = self.form.values()
         submit_form_command(
             self._context,
             self.form,
@@ -243,7 +250,9 @@ class MinutesWorkflow(QObject):
         super().__init__()
         self.detail: MeetingDetail | None = None
         self._save_now = save_now
-        self._context, self._app, self._view = context, context.opened, view
+        self._context = context
+        self._app = context.opened
+        self._view = view
 
     @needs(Permission.SECRETARIAT)
     def finish(self) -> None:
@@ -293,7 +302,8 @@ class MinutesWorkflow(QObject):
 
     def show_pdf(self) -> None:
         """Open a print preview of the minutes. Finished minutes use their archived PDF."""
-        detail, register = self.detail, self._app.minute_book
+        detail = self.detail
+        register = self._app.minute_book
         if detail is None:
             return
         self._save_now()
@@ -329,7 +339,8 @@ class MinutesWorkflow(QObject):
 
     def open_document(self, document: SignedDocumentRow) -> None:
         """Show the archived PDF of minutes or of an erratum, to print and sign."""
-        window, name = find_parent_window(self._view), f"{_(document.kind.label)} {document.reference}"
+        window = find_parent_window(self._view)
+        name = f"{_(document.kind.label)} {document.reference}"
         act(
             self._context,
             lambda _p: self._app.minute_book.signed_document_pdf(document),

@@ -63,10 +63,12 @@ class FinishedMinutesPanel(Panel):
 
     def __init__(self, context: UiContext, workflow: MinutesWorkflow) -> None:
         super().__init__("surface", margins=(0,), spacing=0)
-        self._context, self._app = context, context.opened
+        self._context = context
+        self._app = context.opened
         self._detail: MeetingDetail | None = None
         self._loaded: object = None
-        self.workflow, self._print_actions = workflow, MeetingPrintActions(context, self)
+        self.workflow = workflow
+        self._print_actions = MeetingPrintActions(context, self)
         self._live = LiveQuery(self, context)
         self.buttons: dict[str, QPushButton] = {}
         self._tasks = Panel("surface", margins=(0,), spacing=10)
@@ -76,20 +78,23 @@ class FinishedMinutesPanel(Panel):
 
     def open_meeting(self, meeting: MeetingDetail) -> None:
         """Show the follow-up tasks of a meeting's minutes. Nothing is reloaded if the meeting is the same."""
-        is_other, self._detail = self._detail is None or self._detail.id != meeting.id, meeting
+        is_other = self._detail is None or self._detail.id != meeting.id
+        self._detail = meeting
         if is_other:
             self._loaded = None
             clear_layout(self._tasks.content)
             self._live.set_query(partial(_load_approval, meeting_id=meeting.id), self._show)
 
     def _show(self, loaded: tuple[ApprovalRow, PostMeetingTasks | None]) -> None:
-        (approval, follow_up), meeting = loaded, self._detail
+        approval, follow_up = loaded
+        meeting = self._detail
         if loaded == self._loaded or meeting is None:
             return
         focused = next(
             (key for key, task_button in self.buttons.items() if self._loaded and task_button.hasFocus()), ""
         )
-        self._loaded, self.buttons = loaded, {}
+        self._loaded = loaded
+        self.buttons = {}
         clear_layout(self._tasks.content)
         if follow_up is None:
             return
@@ -134,17 +139,21 @@ class FinishedMinutesPanel(Panel):
             buttons = [self._build_button("pack", _("Prepare the folder"), ask, "folder", kind)]
             tone = "ok" if follow_up.deadline else "neutral"
             if follow_up.deadline is None:
-                title, detail = _("Folder for the bank or a funder"), _("nothing to declare to the prefecture")
+                title = _("Folder for the bank or a funder")
+                detail = _("nothing to declare to the prefecture")
             elif follow_up.declared_on is not None:
-                title, detail = _("Declared to the prefecture"), _("on {date}", date=format_date(follow_up.declared_on))
+                title = _("Declared to the prefecture")
+                detail = _("on {date}", date=format_date(follow_up.declared_on))
                 if _is_corrected_since(approval, follow_up.declared_on):
                     detail = _("{when}. If the correction changed what you declared, declare it again.", when=detail)
                     tone = "warn"
             else:
-                title, is_late = _format_declaration_title(follow_up), follow_up.deadline.rolled < meeting.today
+                title = _format_declaration_title(follow_up)
+                is_late = follow_up.deadline.rolled < meeting.today
                 day = follow_up.deadline.target
                 when = format_day_month(day) if day.year == meeting.today.year else format_date(day)
-                detail, tone = _("to the prefecture, by {date}", date=when), "warn"
+                detail = _("to the prefecture, by {date}", date=when)
+                tone = "warn"
                 if is_late:
                     detail = _("to the prefecture: the deadline of {date} has passed", date=when)
                     tone = "bad" if is_due else "neutral"

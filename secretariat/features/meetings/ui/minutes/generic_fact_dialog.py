@@ -42,7 +42,8 @@ class FactDialog(ModalDialog):
         self._build_command: Callable[[dict[str, Any]], Any] = dict
         self._call: Callable[[Any], object] = id
         self.check_unchanged: Callable[[], None] = lambda: None  # runs in the background, before any saving
-        self.form, self.error_strip = FormWidget(), ResultStrip("bad", "")
+        self.form = FormWidget()
+        self.error_strip = ResultStrip("bad", "")
         fields = Panel("surface", margins=(0,))
         fields.add(self.form, None)
         self.body.addLayout(column((ScrollColumn(fields), 1), self.error_strip))
@@ -91,7 +92,8 @@ class FactDialog(ModalDialog):
             call: Service method that runs the command.
             focus_key: Field to focus; by default the first empty one.
         """
-        self._build_command, self._call = build_command, call
+        self._build_command = build_command
+        self._call = call
         self.form.set_values(values)
         self.enable_draft(self._context.drafts, draft_name, self.form)
         self.open()

@@ -40,7 +40,9 @@ class MinutesHeader(Panel):
         self.workflow.missing_requested.connect(self.missing_requested)
         self._live = LiveQuery(self, context)
         self.back = icon_button("back", _("Back to the meeting"), on=self.left.emit, key="Esc", kind="secondary")
-        self.title, self.subtitle, self.pill = label(_("Minutes"), "title"), ElidedLabel("", "small"), Pill()
+        self.title = label(_("Minutes"), "title")
+        self.subtitle = ElidedLabel("", "small")
+        self.pill = Pill()
         self.tools = row()
         self.pdf = button(_("PDF"), icon="file", on=self.workflow.show_pdf)
         self.word = button(_("Word"), on=self.workflow.export_word)
@@ -58,7 +60,8 @@ class MinutesHeader(Panel):
 
     def open_meeting(self, meeting: MeetingDetail) -> None:
         """Show or refresh the header for the minutes of a meeting."""
-        is_other, self._detail = self._detail is None or self._detail.id != meeting.id, meeting
+        is_other = self._detail is None or self._detail.id != meeting.id
+        self._detail = meeting
         self.subtitle.setText(format_short_title(meeting))
         if is_other:
             self._approval = None

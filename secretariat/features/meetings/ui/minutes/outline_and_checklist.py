@@ -67,11 +67,10 @@ class _MinutesOutlineDelegate(QStyledItemDelegate):
         return QSize(0, theme.current().px(32))
 
     def paint(self, painter: QPainter, option: Any, index: QModelIndex | QPersistentModelIndex) -> None:
-        look, section = theme.current(), self._outline.sections[index.row()]
-        box, is_current = (
-            QRectF(option.rect).adjusted(1, 1, -1, -1),
-            bool(option.state & QStyle.StateFlag.State_Selected),
-        )
+        look = theme.current()
+        section = self._outline.sections[index.row()]
+        box = QRectF(option.rect).adjusted(1, 1, -1, -1)
+        is_current = bool(option.state & QStyle.StateFlag.State_Selected)
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         if is_current:
@@ -110,7 +109,8 @@ class MinutesOutline(Panel):
         self.lines.setAccessibleName(_("Plan"))
         self.lines.setItemDelegate(_MinutesOutlineDelegate(self))
         self.lines.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        self.sign, self.saved = ThemedIcon("clock", "text2", 14), ElidedLabel("", "small")
+        self.sign = ThemedIcon("clock", "text2", 14)
+        self.saved = ElidedLabel("", "small")
         self.add(row(8, label(_("Plan"), "strong")), (self.lines, 1), row(self.sign, (self.saved, 1), spacing=6))
         self._is_syncing = False
         self.lines.selectionModel().currentRowChanged.connect(self._scroll_to_section)
@@ -131,7 +131,8 @@ class MinutesOutline(Panel):
         self.lines.viewport().update()
 
     def _rebuild(self) -> None:
-        page, document = self._text.page, self._text.document()
+        page = self._text.page
+        document = self._text.document()
         names = {
             MinutesEntryKind.DECISIONS: _("Decisions"),
             MinutesEntryKind.END: _("Closing and signatures"),
@@ -139,9 +140,12 @@ class MinutesOutline(Panel):
         }
         sections = [MinutesOutlineSection("", _("Opening, attendance"), QTextCursor(document), [])]
         for _source, span in page.read_paragraphs():
-            entry, number, title = page.entries.get(span.key), "", ""
+            entry = page.entries.get(span.key)
+            number = ""
+            title = ""
             if entry is not None and isinstance(entry.fact, ItemFact):
-                number, title = str(entry.fact.number or ""), entry.fact.title
+                number = str(entry.fact.number or "")
+                title = entry.fact.title
             elif entry is not None:
                 title = names.get(entry.kind, "")
             elif isinstance(span.part, MarkdownLine) and span.part.heading in (1, 2):
@@ -158,7 +162,8 @@ class MinutesOutline(Panel):
 
     def _sync_with_scroll(self, _value: int = 0) -> None:
         if (self.sections and not self.lines.hasFocus()) or self._is_syncing:
-            top, self._is_syncing = self._text.get_reading_position(), True
+            top = self._text.get_reading_position()
+            self._is_syncing = True
             self.lines.setCurrentRow(max(0, sum(section.cursor.position() <= top for section in self.sections) - 1))
         self._is_syncing = False
 
@@ -205,7 +210,8 @@ class _MissingItemButton(QAbstractButton):
         self.setLayout(row(_Badge(number), (texts, 1), ThemedIcon("right"), spacing=10, margins=(2, 6, 2, 6)))
 
     def paintEvent(self, _event: QPaintEvent) -> None:
-        painter, look = QPainter(self), theme.current()
+        painter = QPainter(self)
+        look = theme.current()
         painter.fillRect(0, self.height() - 1, self.width(), 1, look.color("border"))
         if self.hasFocus():
             painter.setPen(QPen(look.color("focus"), 2))
@@ -236,8 +242,10 @@ class MissingItemsPanel(Panel):
         self.title = label("", "sub", wrap=True)
         self.first_button: QPushButton | None = None
         self._met_texts: list[str] = []
-        self._missing_layout, self._met_layout = column(spacing=4), column(spacing=4)
-        go, back = label(_("go to it"), "small"), label(_("go back"), "small")
+        self._missing_layout = column(spacing=4)
+        self._met_layout = column(spacing=4)
+        go = label(_("go to it"), "small")
+        back = label(_("go back"), "small")
         self._keys = wrap_layout(row(KeyCap("F4"), go, 6, KeyCap("Alt+←"), back, None, spacing=6))
         self._count = label("", "small")
         self.toggle_button = button(_("See"), "link", compact=True, on=self._toggle_met_checks)
@@ -262,8 +270,10 @@ class MissingItemsPanel(Panel):
         """Show the failed and passed checks, expanding the failed one at index ``current``."""
         if self._shown == (checks, current):
             return
-        self._shown, self.first_button = (checks, current), None
-        missing, met = [check for check in checks if not check.is_met], [check for check in checks if check.is_met]
+        self._shown = (checks, current)
+        self.first_button = None
+        missing = [check for check in checks if not check.is_met]
+        met = [check for check in checks if check.is_met]
         self.title.setText(format_missing_count(len(missing)))
         clear_layout(self._missing_layout)
         for index, check in enumerate(missing):
@@ -290,10 +300,8 @@ class MissingItemsPanel(Panel):
     def _build_card(self, number: int, check: MinutesCheck) -> Panel:
         card = Panel("soft", margins=(12, 10, 12, 10), spacing=6)
         card.add(row((_Badge(number), _TOP), (label(check.text, "strong", wrap=True), 1)))
-        is_date, needs_text = (
-            isinstance(check.suggestion, date),
-            check.goal in (MinutesFixTarget.TEXT, MinutesFixTarget.RESOLUTION),
-        )
+        is_date = isinstance(check.suggestion, date)
+        needs_text = check.goal in (MinutesFixTarget.TEXT, MinutesFixTarget.RESOLUTION)
         hint = _("Proposed text: “{text}”", text=check.suggestion) if check.suggestion and not is_date else check.hint
         if hint:
             card.add(label(hint, "small", wrap=True))

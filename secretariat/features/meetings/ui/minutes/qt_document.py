@@ -75,9 +75,12 @@ class MinutesDocument:
 
     def render(self, body: str, entries: Sequence[MinutesEntry], titles: tuple[str, str], *, is_locked: bool) -> None:
         """Fill the document with a title, a subtitle and the Markdown ``body``, whose references name ``entries``."""
-        document, look = self._document, theme.current()
+        document = self._document
+        look = theme.current()
         self.entries = {entry.key: entry for entry in apply_rewordings(body, entries)}
-        self.painted, self._sources, self._fact_sources = {}, {}, {}
+        self.painted = {}
+        self._sources = {}
+        self._fact_sources = {}
         document.setUndoRedoEnabled(False)
         document.clear()
         document.setIndentWidth(look.px(22))
@@ -95,7 +98,8 @@ class MinutesDocument:
         hour = ""
         for rank, paragraph in enumerate(split_paragraphs(body)):
             if (entry := self.entries.get(parse_fact_reference(paragraph))) is not None:
-                fact, self._fact_sources[entry.key] = build_fact_layout(entry), paragraph
+                fact = build_fact_layout(entry)
+                self._fact_sources[entry.key] = paragraph
                 self.painted[entry.key] = PaintedFact(fact, format_time(entry.at) if entry.at is not None else "")
                 lines = fact.lines
             elif is_locked and (match := MARGIN_TIME_PATTERN.fullmatch(paragraph)):
@@ -119,7 +123,8 @@ class MinutesDocument:
         result: list[tuple[str, RichTextSpan]] = []
         index = 0
         while index < len(spans):
-            span, count = spans[index], 1
+            span = spans[index]
+            count = 1
             if span.part is None:
                 source = self._read_fact(span) if span.key in self.entries else ""
             else:
@@ -127,7 +132,8 @@ class MinutesDocument:
                 is_unedited = parts and parts == tuple(other.part for other in spans[index : index + len(parts)])
                 count = len(parts) if is_unedited else 1
                 while index + count < len(spans) and _is_nested(spans[index + count].part):
-                    count, is_unedited = count + 1, False
+                    count = count + 1
+                    is_unedited = False
                 if not is_unedited:
                     source = format_markdown(other.part for other in spans[index : index + count] if other.part)
             result.append((source, span._replace(end=spans[index + count - 1].end)))
@@ -156,7 +162,8 @@ class MinutesDocument:
 
     def capture_position(self, cursor: QTextCursor) -> CursorPosition:
         """Return the position of a cursor in a form that survives a new layout."""
-        parts, position = self.read_paragraphs(), cursor.position()
+        parts = self.read_paragraphs()
+        position = cursor.position()
         index = max(rank for rank, (_source, span) in enumerate(parts) if span.start <= position)
         line = cursor.block().text()
         ending = line[len(line.rstrip()) :] if cursor.atBlockEnd() or not get_fact_key(cursor.block()) else ""
@@ -165,7 +172,8 @@ class MinutesDocument:
     def restore_cursor(self, position: CursorPosition) -> QTextCursor:
         """Return a cursor at a captured position, recreating its paragraph if that was still empty."""
         parts = self.read_paragraphs()
-        old, new = position.paragraphs, [source for source, _span in parts]
+        old = position.paragraphs
+        new = [source for source, _span in parts]
         was_empty = bool(position.rank) and not old[position.rank]
         index = max((rank for rank in range(position.rank) if old[rank]), default=0) if was_empty else position.rank
         for kind, start, stop, first, last in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
@@ -215,8 +223,12 @@ class MinutesDocument:
 
         Return None if the selection can be edited as a whole: it is all free text, or all in one fact's lines.
         """
-        start, end = cursor.selectionStart(), cursor.selectionEnd()
-        block, ranges, keys, has_cells = self._document.findBlock(start), [], set(), False
+        start = cursor.selectionStart()
+        end = cursor.selectionEnd()
+        block = self._document.findBlock(start)
+        ranges = []
+        keys = set()
+        has_cells = False
         while block.isValid() and block.position() <= end:
             keys.add(key := get_fact_key(block))
             if not key or self.can_reword(key):
@@ -242,7 +254,8 @@ class MinutesDocument:
             or True in tables
         ):
             return
-        cursor, previous_format = QTextCursor(block), before.blockFormat()
+        cursor = QTextCursor(block)
+        previous_format = before.blockFormat()
         cursor.beginEditBlock()
         cursor.setPosition(block.position() - 1, QTextCursor.MoveMode.KeepAnchor)
         cursor.removeSelectedText()

@@ -24,7 +24,9 @@ class MinutesSearchHighlighter(QObject):
         for earlier in view.findChildren(MinutesSearchHighlighter):
             earlier.end()
         super().__init__(view)
-        self._view, self._meeting_id, self._quoted = view, meeting_id, quoted
+        self._view = view
+        self._meeting_id = meeting_id
+        self._quoted = quoted
         self._timer = make_debounce_timer(self, 0, self._highlight)
         view.text.laid_out.connect(self._timer.start)
         view.text.edited.connect(self.end)
@@ -41,12 +43,14 @@ class MinutesSearchHighlighter(QObject):
 
     def end(self) -> None:
         """Remove the highlights and delete this object."""
-        self._has_scrolled, self._meeting_id = False, None
+        self._has_scrolled = False
+        self._meeting_id = None
         self._view.text.setExtraSelections([])
         self.deleteLater()
 
     def _highlight(self) -> None:
-        text, detail = self._view.text, self._view.detail
+        text = self._view.text
+        detail = self._view.detail
         if (
             detail is None
             or detail.id != self._meeting_id
@@ -86,7 +90,8 @@ def _to_utf16_offsets(text: str, *offsets: int) -> list[int]:
 
 
 def _build_highlight(block: QTextBlock, start: int, end: int) -> QTextEdit.ExtraSelection:
-    selection, cursor = QTextEdit.ExtraSelection(), QTextCursor(block)
+    selection = QTextEdit.ExtraSelection()
+    cursor = QTextCursor(block)
     cursor.setPosition(block.position() + start)
     cursor.setPosition(block.position() + end, QTextCursor.MoveMode.KeepAnchor)
     selection.cursor = cursor

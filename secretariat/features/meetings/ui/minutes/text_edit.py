@@ -35,7 +35,8 @@ from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.rich_text_blocks import get_fact_key
 from secretariat.ui.widgets.rich_text_edit import ENTER, RichTextEdit
 
-_KEY, _MOVE = QKeySequence.StandardKey, QTextCursor.MoveOperation
+_KEY = QKeySequence.StandardKey
+_MOVE = QTextCursor.MoveOperation
 _DELETION_KEYS = (
     (_KEY.DeleteStartOfWord, _MOVE.PreviousWord),
     (_KEY.DeleteEndOfWord, _MOVE.NextWord),
@@ -78,7 +79,8 @@ class MinutesTextEdit(RichTextEdit):
     ) -> None:
         """Show the Markdown ``body`` with the facts that it references, preserving the cursor position."""
         if self._render_args != (entries, titles, is_locked) or body != self.body():
-            is_first, self._render_args = self._render_args is None, (entries, titles, is_locked)
+            is_first = self._render_args is None
+            self._render_args = (entries, titles, is_locked)
             self.setReadOnly(is_locked)
             if is_locked:  # keep keyboard navigation
                 self.setTextInteractionFlags(
@@ -88,7 +90,9 @@ class MinutesTextEdit(RichTextEdit):
 
     def reset(self) -> None:
         """Clear the editor and make it read-only until other minutes are loaded."""
-        self._render_args, self._body, self._is_loading = None, "", True
+        self._render_args = None
+        self._body = ""
+        self._is_loading = True
         self.setReadOnly(True)
         self.page.painted = {}
         self.clear()
@@ -109,8 +113,11 @@ class MinutesTextEdit(RichTextEdit):
     def _render(self, body: str, position: CursorPosition | None) -> None:
         assert self._render_args is not None
         entries, titles, is_locked = self._render_args
-        bar, text_format, height = self.verticalScrollBar(), self.currentCharFormat(), self.cursorRect().top()
-        scrolled, was_typing = bar.value(), not get_fact_key(self.textCursor().block())
+        bar = self.verticalScrollBar()
+        text_format = self.currentCharFormat()
+        height = self.cursorRect().top()
+        scrolled = bar.value()
+        was_typing = not get_fact_key(self.textCursor().block())
         key = get_fact_key(self.textCursor().block())
         self._is_loading = True
         self.page.render(body, entries, titles, is_locked=is_locked)
@@ -124,7 +131,8 @@ class MinutesTextEdit(RichTextEdit):
             bar.setValue(bar.value() + self.cursorRect().top() - height if is_visible else scrolled)
             if was_typing and not get_fact_key(cursor.block()):
                 self.setCurrentCharFormat(text_format)
-        self._body, self._is_loading = body, False
+        self._body = body
+        self._is_loading = False
         self.laid_out.emit()
 
     def _on_theme_changed(self) -> None:
@@ -181,7 +189,8 @@ class MinutesTextEdit(RichTextEdit):
 
     def find_preceding_facts(self) -> list[MinutesEntry]:
         """Return the facts from the cursor back to the last one that has a time, nearest first."""
-        block, entries = self.textCursor().block(), []
+        block = self.textCursor().block()
+        entries = []
         while block.isValid():
             if (entry := self.page.entries.get(get_fact_key(block))) is not None:
                 entries.append(entry)
@@ -334,7 +343,9 @@ class MinutesTextEdit(RichTextEdit):
 
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
         """Show the clipboard and formatting menu; lists and tables need free text."""
-        menu, is_typed, is_selected = PlainMenu(self), self.is_in_free_text(), self.textCursor().hasSelection()
+        menu = PlainMenu(self)
+        is_typed = self.is_in_free_text()
+        is_selected = self.textCursor().hasSelection()
         is_editable = not self.isReadOnly() and self.page.find_editable_ranges(self.textCursor()) is None
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         for text, call, applies in (

@@ -138,7 +138,8 @@ def open_pause_sentence_dialog(location: MinutesLocation, insert: Callable[[str]
     dialog.form.add_time("to_at", _("Resumed at"), span=6)
 
     def build_sentence(typed: dict[str, Any]) -> str:
-        start, end = typed["from_at"], typed["to_at"]
+        start = typed["from_at"]
+        end = typed["to_at"]
         if start is None and end is None:
             return _("The meeting is suspended, then resumes.")
         if start is None or end is None:

@@ -244,7 +244,8 @@ def add_removal_actions(
     dialog: FactDialog, location: MinutesLocation, *, resolution_id: int | None = None, election_id: int | None = None
 ) -> None:
     """Add the buttons that say that no vote took place, or that the whole agenda item should go."""
-    writing, item_id = location.context.opened.minutes, location.item_id
+    writing = location.context.opened.minutes
+    item_id = location.item_id
     if item_id is not None:
         dialog.add_secondary_action(_("Delete the item"), partial(writing.remove_topic, item_id))
     drop = partial(
@@ -447,5 +448,6 @@ def open_roll_call_dialog(location: MinutesLocation, fact: ResolutionFact) -> Fa
         return CorrectRollCall(resolution_id=fact.id, party_id=typed["party_id"], choice=BallotChoice(typed["choice"]))
 
     first = fact.roll_call[0][0]
-    values, call = {"party_id": first, "choice": answers[first]}, location.context.opened.minutes.correct_roll_call
+    values = {"party_id": first, "choice": answers[first]}
+    call = location.context.opened.minutes.correct_roll_call
     return dialog.open_with(location.build_draft_name("call", fact.id), values, build_command, call, "party_id")

@@ -18,7 +18,8 @@ from secretariat.ui.badge_and_gauge_painting import PillSpec
 
 def _build_pill(row: MeetingRow) -> PillSpec:
     """Return the status pill of a meeting shown in the event calendar."""
-    state, is_past = row.state, row.is_past
+    state = row.state
+    is_past = row.is_past
     if state is MeetingState.DRAFT and not is_past and not row.shows_deadline:
         return PillSpec(text=pgettext("meeting", "Planned"), tone="neutral", sign="none")
     if state is MeetingState.DRAFT and not is_past:

@@ -156,7 +156,8 @@ class VoterSearchIndex:
         """Return whether another result has the same name as the first, or also has every typed word."""
         if len(results) < 2 or self.parse_card_number(text):
             return False
-        first, typed = results[0], sorted(parse_search_terms(text), key=len, reverse=True)
+        first = results[0]
+        typed = sorted(parse_search_terms(text), key=len, reverse=True)
         name_words = [split_words(first.name)]
         name = first.name if starts_distinct_words(typed, name_words) else first.representative or first.name
         others = [other_name for other in results[1:] for other_name in (other.name, other.representative)]
@@ -237,7 +238,8 @@ class VoterSearchField(QLineEdit):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Emit a signal for Enter, Down, Escape and shortcut digits; Escape first clears any text."""
-        key, text = event.key(), event.text()
+        key = event.key()
+        text = event.text()
         if key in ENTER_KEYS:
             self.entered.emit(bool(event.modifiers() & Qt.KeyboardModifier.ControlModifier))
         elif key == Qt.Key.Key_Down:
@@ -366,7 +368,8 @@ class VoterPicker(QWidget):
             wanted = current if is_among and not is_scanned_code(text) else matches[0].party_id
             self._pick(wanted or matches[0].party_id, with_control=with_control)
         else:
-            message, code = self._format_not_found(text), self.finder.codes.read(text)
+            message = self._format_not_found(text)
+            code = self.finder.codes.read(text)
             if code is not None and code.status is CodeStatus.EXPIRED and (bearer := self.finder.find_by_code(code)):
                 # The roll decides who votes, so Enter can still pick the name.
                 self.field.setText(bearer.name)
@@ -383,7 +386,8 @@ class VoterPicker(QWidget):
         return giver.name if giver is not None else code.number
 
     def _format_not_found(self, text: str) -> str:
-        giver, code = self.find_rejected_form_giver(text), self.finder.codes.read(text)
+        giver = self.find_rejected_form_giver(text)
+        code = self.finder.codes.read(text)
         if giver is not None:
             return _(
                 "This is the proxy form of {name}, not a membership card. Record it under “Proxies”.",

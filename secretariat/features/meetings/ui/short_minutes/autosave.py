@@ -32,9 +32,12 @@ class ShortMinutesAutosaver(QObject):
 
     def __init__(self, context: UiContext, page: ShortMinutesPage, parent: QObject) -> None:
         super().__init__(parent)
-        self._context, self._service = context, context.opened.short_minutes
-        self.page, self.content = page, page.content
-        self.is_correcting, self.problem = False, ""
+        self._context = context
+        self._service = context.opened.short_minutes
+        self.page = page
+        self.content = page.content
+        self.is_correcting = False
+        self.problem = ""
         self.has_conflict = False
         self._base = page.content  # the stored values from which ``content`` was edited
         self._job: Job | None = None
@@ -93,11 +96,14 @@ class ShortMinutesAutosaver(QObject):
         self._timer.stop()
         if self._job is not None:
             return
-        page, sent, is_correction = self.page, self.content, self.is_correcting
+        page = self.page
+        sent = self.content
+        is_correction = self.is_correcting
         is_written = sent.text.strip() or sent.followed != page.content.followed or sent.people != page.content.people
         is_due = (self.is_busy and (page.meeting_id or is_written)) or (self._when_saved and not page.is_started)
         if not is_due:
-            call, self._when_saved = self._when_saved, None
+            call = self._when_saved
+            self._when_saved = None
             if call is not None and page.meeting_id is not None:
                 call(page.meeting_id)
             return
@@ -166,7 +172,8 @@ class ShortMinutesAutosaver(QObject):
 
     def _on_job_ended(self) -> None:
         if self._job is not None and self._job is self.sender():  # the job ended without a result
-            self._job, self._when_saved = None, None
+            self._job = None
+            self._when_saved = None
             if not (self.problem or self.has_conflict):
                 self.problem = _("These notes could not be saved. Your text is kept on this computer.")
             self._store_draft()

@@ -41,7 +41,8 @@ class ShortMinutesEdit(RichTextEdit):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         cursor = self.textCursor()
-        block, is_editable = cursor.block(), not self.isReadOnly() and cursor.currentTable() is None
+        block = cursor.block()
+        is_editable = not self.isReadOnly() and cursor.currentTable() is None
         if is_editable and event.text() == " " and not cursor.currentList() and not cursor.hasSelection():
             match = _TYPED_NUMBER.fullmatch(block.text()[: cursor.positionInBlock()])
             # Under a topic, « 1. » starts a numbered list.
@@ -53,7 +54,8 @@ class ShortMinutesEdit(RichTextEdit):
 
     def insertFromMimeData(self, source: QMimeData) -> None:
         """Paste, then mark the topics, decisions and to-dos of the pasted text, all as one undo step."""
-        start, edit = self.textCursor().selectionStart(), self.textCursor()
+        start = self.textCursor().selectionStart()
+        edit = self.textCursor()
         edit.beginEditBlock()
         super().insertFromMimeData(source)
         end = self.textCursor()
@@ -74,7 +76,9 @@ class ShortMinutesEdit(RichTextEdit):
 
     def _find_topics(self, blocks: list[QTextBlock]) -> list[tuple[QTextBlock, int]]:
         """Find the short numbered lines whose numbers rise, leaving alone a list that starts again under a topic."""
-        topics, last, list_number = [], self._find_topic_above(blocks[0]) if blocks else 0, 0
+        topics = []
+        last = self._find_topic_above(blocks[0]) if blocks else 0
+        list_number = 0
         for block in blocks:
             item = get_list_number(block)
             if item is not None and get_list_depth(block):
@@ -82,7 +86,8 @@ class ShortMinutesEdit(RichTextEdit):
             number = read_topic_number(f"{item}. {block.text()}" if item else block.text()) or 0
             if number > last and not (list_number and item == list_number + 1):
                 topics.append((block, number))
-                last, list_number = number, 0
+                last = number
+                list_number = 0
             else:
                 list_number = item or 0
         return topics
@@ -114,7 +119,8 @@ class ShortMinutesEdit(RichTextEdit):
     def _mark_line(self, block: QTextBlock) -> None:
         text = block.text()
         if (mark := find_line_mark(text)) and text[0].isalpha() and not block.blockFormat().headingLevel():
-            label, cursor = text[: text.index(":") + 1], QTextCursor(block)
+            label = text[: text.index(":") + 1]
+            cursor = QTextCursor(block)
             cursor.setPosition(block.position() + len(label), QTextCursor.MoveMode.KeepAnchor)
             cursor.insertText(f"{mark} {label}", get_char_format(MarkdownRun("", is_bold=True)))
             if self.textCursor().position() == cursor.position():

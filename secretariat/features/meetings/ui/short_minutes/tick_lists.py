@@ -43,7 +43,8 @@ class PersonTick(QWidget):
 
     def __init__(self, person: ListedPerson, holders: Sequence[str]) -> None:
         super().__init__()
-        self._person, self._has_holders = person, bool(holders) and not person.is_guest
+        self._person = person
+        self._has_holders = bool(holders) and not person.is_guest
         detail = pgettext("attendance", "guest") if person.is_guest else format_office(person)
         self.present = _make_box(", ".join(filter(None, (person.name, detail))))
         self.excused = _make_box(pgettext("attendance", "excused"))
@@ -113,7 +114,8 @@ class AttendanceTicks(QWidget):
                 self._flow.removeWidget(tick)
                 tick.hide()
                 tick.deleteLater()
-            self._shape, self.ticks = shape, [PersonTick(person, holders) for person in people]
+            self._shape = shape
+            self.ticks = [PersonTick(person, holders) for person in people]
             previous = self.add_guest.previousInFocusChain() or self
             for index, tick in enumerate(self.ticks, start=1):
                 self._flow.insert_widget(index, tick)

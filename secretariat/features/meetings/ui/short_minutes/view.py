@@ -75,7 +75,8 @@ class ShortMinutesView(Page):
 
     def __init__(self, context: UiContext) -> None:
         super().__init__()
-        self.context, self._app = context, context.opened
+        self.context = context
+        self._app = context.opened
         self.saver: ShortMinutesAutosaver | None = None
         self.meeting_id: int | None = None
         self._shown: dict[str, Any] = {}
@@ -92,12 +93,15 @@ class ShortMinutesView(Page):
         self.hour.setPlaceholderText(_("Hour"))
         self.place = make_placeholder_edit(_("Place"))
         self.more = icon_button("more", _("Other actions"), on=self._open_menu, kind="secondary")
-        self.question, self.warning = ResultStrip("info"), ResultStrip("warn")
+        self.question = ResultStrip("info")
+        self.warning = ResultStrip("warn")
         self.name_members = button(_("Enter their names"), on=self._ask_members)
         self.question.add_action(self.name_members)
-        self.people, self.followed = AttendanceTicks(), FollowedTaskTicks()
+        self.people = AttendanceTicks()
+        self.followed = FollowedTaskTicks()
         self.proxy_strip = VoidProxyStrip(self.context)
-        self.quorum, self.todos = label("", "small", wrap=True), label("", "small", wrap=True)
+        self.quorum = label("", "small", wrap=True)
+        self.todos = label("", "small", wrap=True)
         self.text = with_accessible_name(ShortMinutesEdit(), _("Meeting notes"))
         self.text.setPlaceholderText(_("Type “1. Concert” to start a topic, or paste your notes."))
         self.conflict_strip = TextConflictStrip(self.context, self.text)
@@ -159,9 +163,11 @@ class ShortMinutesView(Page):
             self.saver.changed.disconnect(self._refresh)
             if not self.saver.is_busy:
                 self.saver.deleteLater()
-        self.saver, self.meeting_id = ShortMinutesAutosaver(self.context, page, self), page.meeting_id
+        self.saver = ShortMinutesAutosaver(self.context, page, self)
+        self.meeting_id = page.meeting_id
         self.saver.changed.connect(self._refresh)
-        self._shown, self._field_error = {}, ""
+        self._shown = {}
+        self._field_error = ""
         self._refresh()
         self._watch()
 
@@ -183,7 +189,9 @@ class ShortMinutesView(Page):
 
     def _refresh(self) -> None:
         assert self.saver is not None
-        saver, page, content = self.saver, self.saver.page, self.saver.content
+        saver = self.saver
+        page = self.saver.page
+        content = self.saver.content
         if self.meeting_id is None and page.meeting_id is not None:
             self.meeting_id = page.meeting_id
             self.created.emit(page.meeting_id)
@@ -273,10 +281,13 @@ class ShortMinutesView(Page):
         """Take the typed date and hour, or show what is wrong with them and return False."""
         assert self.saver is not None
         try:
-            day, hour = self.day.checked_value(), self.hour.checked_value()
+            day = self.day.checked_value()
+            hour = self.hour.checked_value()
             self._field_error = "" if day else _("Enter the date of the meeting.")
         except UserError as error:
-            day, hour, self._field_error = None, None, str(error)
+            day = None
+            hour = None
+            self._field_error = str(error)
         if day is not None:
             is_other_day = day != self.saver.content.held_on
             self._edit(held_on=day, starts=hour)
@@ -296,10 +307,12 @@ class ShortMinutesView(Page):
     def _propose_again(self, body: MinutesBody) -> None:
         """List the people who sit on a committee on the date shown, keeping the ticks and the guests."""
         assert self.saver is not None
-        saver, day = self.saver, self.saver.content.held_on
+        saver = self.saver
+        day = self.saver.content.held_on
 
         def apply(page: ShortMinutesPage) -> None:
-            content, proposed = saver.content, page.content
+            content = saver.content
+            proposed = page.content
             known = {person.key: person for person in content.people}
             members = {person.key: person for person in proposed.people if not person.is_guest}
             for key in members.keys() & known.keys():
@@ -359,7 +372,8 @@ class ShortMinutesView(Page):
 
     def _preview(self, meeting_id: int) -> None:
         assert self.saver is not None
-        page, book = self.saver.page, self._app.minute_book
+        page = self.saver.page
+        book = self._app.minute_book
         preview_print(
             self.context,
             self,
@@ -381,7 +395,8 @@ class ShortMinutesView(Page):
     @needs(Permission.SECRETARIAT)
     def _finish(self, meeting_id: int) -> None:
         assert self.saver is not None
-        saver, service = self.saver, self._app.short_minutes
+        saver = self.saver
+        service = self._app.short_minutes
 
         def offer_sending(_result: object) -> None:
             send = partial(self.context.go_to, SendShortMinutesRoute(meeting_id, is_finished=True))
@@ -396,7 +411,8 @@ class ShortMinutesView(Page):
     def build_menu(self) -> QMenu:
         """Build the menu of the rarer actions."""
         assert self.saver is not None
-        page, menu = self.saver.page, PlainMenu(self)
+        page = self.saver.page
+        menu = PlainMenu(self)
         if page.versions:
             menu.addAction(_("See the versions in the minute book"), lambda: self.context.go_to(MinuteBookRoute()))
         else:
@@ -429,7 +445,8 @@ class ShortMinutesView(Page):
 
     @needs(Permission.SECRETARIAT)
     def _discard(self, name: str) -> None:
-        saver, meeting_id = self.saver, self.meeting_id
+        saver = self.saver
+        meeting_id = self.meeting_id
         assert saver is not None
         assert meeting_id is not None
         if saver.page.versions and not self.context.ask(self, name, _("Your changes will be lost."), verb=name):

@@ -17,7 +17,8 @@ class HighlightedStatutesText(QWidget):
     def __init__(self, background: str = "") -> None:
         super().__init__()
         self._pieces: tuple[tuple[str, bool], ...] = ()
-        self._background, self._token = background, "text"
+        self._background = background
+        self._token = "text"
         self._heights: dict[int, int] = {}  # Cached by width: layouts ask hundreds of times per answer.
         policy = QSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
         policy.setHeightForWidth(True)
@@ -26,7 +27,8 @@ class HighlightedStatutesText(QWidget):
 
     def set_pieces(self, pieces: Iterable[tuple[str, bool]], token: str = "text") -> None:
         """Set the text as (text, is highlighted) pairs, drawn in the theme colour ``token``."""
-        self._pieces, self._token = tuple(pieces), token
+        self._pieces = tuple(pieces)
+        self._token = token
         self.setAccessibleName(self.text())
         self._invalidate_size()
         self.update()
@@ -55,7 +57,9 @@ class HighlightedStatutesText(QWidget):
 
     def _build_text_layout(self, width: int) -> QTextLayout:
         look = theme.current()
-        layout, marks, offset = QTextLayout(self.text(), look.font("body")), [], 0
+        layout = QTextLayout(self.text(), look.font("body"))
+        marks = []
+        offset = 0
         for piece, is_marked in self._pieces:
             length = len(piece.encode("utf-16-le", "replace")) // 2  # Qt counts UTF-16 code units.
             if is_marked:
@@ -65,7 +69,9 @@ class HighlightedStatutesText(QWidget):
                 if self._background:
                     style.setBackground(look.color(self._background))
                 mark = QTextLayout.FormatRange()
-                mark.start, mark.length, mark.format = offset, length, style
+                mark.start = offset
+                mark.length = length
+                mark.format = style
                 marks.append(mark)
             offset += length
         layout.setFormats(marks)

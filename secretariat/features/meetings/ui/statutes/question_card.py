@@ -216,7 +216,8 @@ class RuleChangeFooter(QWidget):
         on_cancel: Callable[[], None],
     ) -> None:
         super().__init__()
-        self._interview, self._question = interview, question
+        self._interview = interview
+        self._question = question
         self._since = interview.answers[question.key].since
         self.is_correction = self._since is None and meeting_id is None  # A first answer holds since always.
         day = suggest_effective_date(interview, self._since or date.min, meeting_id)
@@ -253,7 +254,8 @@ class RuleChangeFooter(QWidget):
         self._update_labels()
 
     def _update_labels(self) -> None:
-        is_correction, day = self.is_correction, self.day.value()
+        is_correction = self.is_correction
+        day = self.day.value()
         self._date_row.setVisible(not is_correction)
         if self._since is None:
             self.correct.setText(_("Change from a date") if is_correction else _("Apply without a start date"))
@@ -317,7 +319,8 @@ class QuestionCard(CardPanel):
     ) -> None:
         super().__init__(margins=(14, 10, 14, 12), spacing=10)
         self.setProperty("chosen", True)
-        self.question, self._board = question, board
+        self.question = question
+        self._board = board
         self.is_edited = self._is_narrow = False
         self.sentences: dict[str, FillInBlanksEdit] = {}
         self.articles: dict[str, QLineEdit] = {}
@@ -326,7 +329,8 @@ class QuestionCard(CardPanel):
         filled = dict(answer.lines.get(main.key) or build_initial_values(main, board))
         article = answer.articles.get(main.key, "")
         if passage is not None and answer.since is None:
-            filled, article = passage.fill_blanks(main, filled), format_article(passage.article)
+            filled = passage.fill_blanks(main, filled)
+            article = format_article(passage.article)
         extracted = passage.blanks if passage is not None else {}
         is_new = was_read and answer.since is None
         doubtful = passage.doubtful if passage is not None else ()

@@ -68,7 +68,8 @@ from secretariat.ui.widgets.tab_key_navigation import TabKeyWatcher, focus_next_
 from secretariat.ui.widgets.table_column import TableColumn
 
 _SIZE = QSize(1224, 720)
-_NARROW_WIDTH, _SIDE_WIDTH = 1000, 330
+_NARROW_WIDTH = 1000
+_SIDE_WIDTH = 330
 
 
 class StatutesDialogBase(ModalDialog):
@@ -81,8 +82,10 @@ class StatutesDialogBase(ModalDialog):
 
     def __init__(self, window: Any, context: UiContext) -> None:
         super().__init__(window, _("Your statutes"), size=_SIZE)
-        self.is_asking, self.is_read_only = False, not context.can_write(Permission.SECRETARIAT)
-        self._today, self._tab_key = context.today(), TabKeyWatcher(self)
+        self.is_asking = False
+        self.is_read_only = not context.can_write(Permission.SECRETARIAT)
+        self._today = context.today()
+        self._tab_key = TabKeyWatcher(self)
         self.file = button("", icon="file", on=self.attach_pdf)
         self.since = with_accessible_name(DateEdit(DateTense.ENTRY, today=self.today), _("In force since"), width=132)
         self._since_row = wrap_layout(row(label(_("In force since"), "small"), self.since, spacing=10))
@@ -101,12 +104,14 @@ class StatutesDialogBase(ModalDialog):
         self.head.insertWidget(1, self._interview_tools)
         self.head.insertWidget(2, self._review_tools)
         self.strip = ResultStrip("info")
-        self.scroller, self._side = ScrollColumn(self.list), ScrollColumn(self.effects)
+        self.scroller = ScrollColumn(self.list)
+        self._side = ScrollColumn(self.effects)
         self._edge = divider_line(vertical=True)
         set_layout_spacing(self.body, spacing=0)
         sides = row((self.scroller, 1), self._edge, self._side, spacing=0)
         self.body.addLayout(column(divider_line(), self.strip, (sides, 1), spacing=0))
-        self.progress, self.status_label = StackBar(thickness=8), label("", "small")
+        self.progress = StackBar(thickness=8)
+        self.status_label = label("", "small")
         self.progress.setFixedWidth(160)
         self.resume_button = button(_("Go through the questions again"), "link", compact=True, on=self.resume_interview)
         # On the left, notices would hide them.
@@ -206,8 +211,10 @@ class StatutesDialogBase(ModalDialog):
     def show_progress(self, interview: StatutesInterview, unanswered_count: int) -> None:
         """Show the progress of the interview and the buttons of the current mode."""
         count = len(interview.answers)
-        done, from_statutes = count - unanswered_count, sum(bool(answer.lines) for answer in interview.answers.values())
-        is_asking, is_narrow = self.is_asking, self.is_narrow
+        done = count - unanswered_count
+        from_statutes = sum(bool(answer.lines) for answer in interview.answers.values())
+        is_asking = self.is_asking
+        is_narrow = self.is_narrow
         if is_asking:
             silence = _("If your statutes say nothing, the default rule applies.")
             intro = _("{count} questions.", count=count)
@@ -307,7 +314,9 @@ class StatutesDialog(StatutesDialogBase):
 
     def __init__(self, window: Any, context: UiContext, route: StatutesRoute) -> None:
         super().__init__(window, context)
-        self._window, self._context, self._route = window, context, route
+        self._window = window
+        self._context = context
+        self._route = route
         self.interview: StatutesInterview | None = None
         self.card: QuestionCard | None = None
         self.change: RuleChangeFooter | None = None
@@ -316,7 +325,8 @@ class StatutesDialog(StatutesDialogBase):
         self._unsaved_answers: dict[str, StatuteAnswer] = {}
         self._is_recording = False
         self._double_press_timer = QTimer(self, singleShot=True, interval=_DOUBLE_PRESS_MS)
-        self._live, self._outcome = LiveQuery(self, context), LiveQuery(self, context)
+        self._live = LiveQuery(self, context)
+        self._outcome = LiveQuery(self, context)
         self._passages = LiveQuery(self, context)
         self._passages.set_query(lambda app: app.statutes.text(), self._show_text)
         self._live.set_query(lambda app: app.statutes.interview(), self._show_interview)
@@ -326,7 +336,9 @@ class StatutesDialog(StatutesDialogBase):
         QShortcut(QKeySequence(SILENCE_KEY), self, self.toggle_statutes_silent, autoRepeat=False)
 
     def _show_interview(self, interview: StatutesInterview) -> None:
-        before, self.interview, card = self.interview, interview, self.card
+        before = self.interview
+        self.interview = interview
+        card = self.card
         if before is None:
             self._since = interview.since
             self._show_since(self._since)
@@ -388,7 +400,9 @@ class StatutesDialog(StatutesDialogBase):
 
     def _open_question(self, key: str) -> None:
         assert self.interview is not None
-        previous_card, self.card, self.change = self.card, None, None
+        previous_card = self.card
+        self.card = None
+        self.change = None
         if key and not self.is_read_only:
             self.card = self._make_card(self.interview, key)
         self.list.open_card(key if self.card else "", self.card)
@@ -402,10 +416,12 @@ class StatutesDialog(StatutesDialogBase):
         self._request_outcome()
 
     def _make_card(self, interview: StatutesInterview, key: str) -> QuestionCard:
-        question, answer = self._questions[key], interview.answers[key]
+        question = self._questions[key]
+        answer = interview.answers[key]
         passage = self._text.passages.get(key) if self._text and self.is_asking else None
         if key == "board_meeting" and "vacancy" in interview.useless:  # There is no board.
-            question, passage = BUREAU_MEETING_QUESTION, None
+            question = BUREAU_MEETING_QUESTION
+            passage = None
         initial_answer = self._unsaved_answers.get(key, answer)
         is_former = (answer.since or date.min) < self._asked_since
         was_read = self.is_asking and self._text is not None and self._text.has_text
@@ -451,7 +467,8 @@ class StatutesDialog(StatutesDialogBase):
 
     def save_and_continue(self) -> None:
         """Save the answer, then open the next question of the interview or close the edited rule."""
-        card, interview = self.card, self.interview
+        card = self.card
+        interview = self.interview
         if card is None or interview is None:
             return
         key = card.question.key
@@ -504,7 +521,8 @@ class StatutesDialog(StatutesDialogBase):
         return self._since
 
     def _save_answer(self, on_saved: Callable[[], Any]) -> None:
-        card, app = self.card, self._context.opened
+        card = self.card
+        app = self._context.opened
         if card is None or self._is_recording:
             return
         if card.empty_fields():
@@ -522,7 +540,9 @@ class StatutesDialog(StatutesDialogBase):
             return app.statutes.interview()
 
         def done(interview: StatutesInterview) -> None:
-            self._is_recording, card.is_edited, self.interview = False, False, interview
+            self._is_recording = False
+            card.is_edited = False
+            self.interview = interview
             self.show_message("")
             on_saved()
 
@@ -540,7 +560,8 @@ class StatutesDialog(StatutesDialogBase):
         except UserError as error:
             self.show_error(error)
             return
-        before, app = self._since, self._context.opened
+        before = self._since
+        app = self._context.opened
         if day is None or day == before or self.interview is None:
             return
 
@@ -568,7 +589,8 @@ class StatutesDialog(StatutesDialogBase):
 
     def _delete_answer(self, day: date) -> None:
         if self.card is not None:
-            key, app = self.card.question.key, self._context.opened
+            key = self.card.question.key
+            app = self._context.opened
             act(
                 self._context,
                 lambda _progress: app.statutes.delete_answer(key, day),

@@ -45,9 +45,12 @@ class AnswerLine(QAbstractButton):
     def __init__(self, question: StatuteQuestion, number: int) -> None:
         super().__init__()
         self.question = question
-        self._sign, self._number = ThemedIcon("check", "ok"), label(str(number), "small")
+        self._sign = ThemedIcon("check", "ok")
+        self._number = label(str(number), "small")
         self._number.setFixedWidth(theme.current().px(18))
-        self.summary, self.article, self.pill = HighlightedStatutesText(), label("", "small"), Pill(small=True)
+        self.summary = HighlightedStatutesText()
+        self.article = label("", "small")
+        self.pill = Pill(small=True)
         self.setLayout(
             row(
                 self._sign, self._number, (self.summary, 1), self.article, self.pill, spacing=10, margins=(26, 8, 16, 8)
@@ -65,7 +68,8 @@ class AnswerLine(QAbstractButton):
             is_typed: Whether it has an unsaved edit.
         """
         question = self.question
-        answer, title = interview.answers[question.key], _(question.title)
+        answer = interview.answers[question.key]
+        title = _(question.title)
         is_in_statutes = question.is_covered_by(answer)
         is_inapplicable = question.key in interview.useless and not answer.lines
         if is_inapplicable:
@@ -88,7 +92,8 @@ class AnswerLine(QAbstractButton):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint the hover background, the bottom border and the focus ring."""
-        look, painter = theme.current(), QPainter(self)
+        look = theme.current()
+        painter = QPainter(self)
         if self.underMouse() and self.isEnabled():
             painter.fillRect(self.rect(), look.color("hover"))
         painter.fillRect(0, self.height() - 1, self.width(), 1, look.color("border"))
@@ -108,7 +113,8 @@ class QuestionList(Panel):
         self.lines: dict[str, AnswerLine] = {}
         self._chapters: dict[str, Panel] = {}
         self._holder: QWidget | None = None
-        self._open_key, self._query = "", ""
+        self._open_key = ""
+        self._query = ""
         for number, question in enumerate(questions, start=1):
             if question.chapter not in self._chapters:
                 chapter = self._chapters[question.chapter] = Panel("sunken", margins=(26, 6, 16, 6))
@@ -130,7 +136,8 @@ class QuestionList(Panel):
             self.content.removeWidget(self._holder)
             self._holder.hide()
             self._holder.deleteLater()
-        self._open_key, self._holder = key, None
+        self._open_key = key
+        self._holder = None
         if card is not None:
             self._holder = wrap_layout(column(card, margins=(10, 8, 10, 8)))
             self.content.insertWidget(self.content.indexOf(self.lines[key]), self._holder)
@@ -139,7 +146,8 @@ class QuestionList(Panel):
 
     def filter_questions(self, query: str) -> None:
         """Show only the questions that match a search text. The open card stays visible."""
-        self._query, visible_chapters = query, set()
+        self._query = query
+        visible_chapters = set()
         for key, line in self.lines.items():
             question = line.question
             is_match = matches_search_key(
@@ -181,7 +189,8 @@ class StatuteEffectsPanel(Panel):
         self, outcome: StatuteEffectsPreview, question: StatuteQuestion, history: Sequence[StatuteAnswer]
     ) -> None:
         """Show a rule's effect before and after a change, the unaffected assembly and the rule's history."""
-        before, after = outcome.before[question.effect], outcome.after[question.effect]
+        before = outcome.before[question.effect]
+        after = outcome.after[question.effect]
         change = _build_card(_("Effect of the change"))
         value = after.value if before.value == after.value else f"{before.value} → {after.value}"
         detail = " · ".join(filter(None, (after.title, after.detail)))
@@ -190,7 +199,8 @@ class StatuteEffectsPanel(Panel):
             title = _("Assembly of {day}", day=format_date(outcome.frozen_held_on))
             unchanged_note = _("keeps the rules in force when it was convened")
             change.add(divider_line(), _build_entry(title, outcome.frozen[question.effect].value, unchanged_note))
-        history_card, until = _build_card(_("History of this rule")), None
+        history_card = _build_card(_("History of this rule"))
+        until = None
         for answer in history:
             assert answer.since is not None
             when = _("from {day} on", day=format_date(answer.since))

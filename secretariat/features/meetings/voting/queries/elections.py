@@ -374,12 +374,14 @@ def load_join_dates(session: Session, party_ids: Iterable[int]) -> dict[int, dat
 def count_successive_mandates(session: Session, body_id: int, person_id: int, on: date) -> int:
     """Count a person's consecutive mandates in a committee up to a date."""
     query = select(Mandate).where(Mandate.body_id == body_id, Mandate.person_id == person_id, Mandate.starts_on < on)
-    count, start = 0, on
+    count = 0
+    start = on
     for mandate in session.scalars(query.order_by(Mandate.starts_on.desc())):
         end = get_mandate_end(mandate.planned_end_on, mandate.ended_on)
         if end is not None and (start - end).days > _MAX_MANDATE_GAP_DAYS:
             break
-        count, start = count + 1, mandate.starts_on
+        count = count + 1
+        start = mandate.starts_on
     return count
 
 

@@ -66,7 +66,8 @@ def describe_imported_round_ballots(
     session: Session, meeting: Meeting, round_: ElectionRound, closed_at: datetime | None
 ) -> tuple[str, ...]:
     """Describe an election round's imported ballots for the minutes, noting an import after closing."""
-    ballots, last = Counter[VoteChannel](), None
+    ballots = Counter[VoteChannel]()
+    last = None
     for box, channel in load_round_ballot_boxes(session, round_.election_id, round_.number):
         if box.voters:  # A file without voters holds the count made in the room.
             ballots[channel] += sum(votes for _party_id, votes, _by in box.voters)
@@ -79,7 +80,8 @@ def describe_imported_round_ballots(
 
 def load_voters_imported_after(session: Session, meeting_id: int, at: datetime | None) -> frozenset[int]:
     """Load the ids of the parties whose first vote was imported after an instant; empty for None."""
-    later, sooner = set[int](), set[int]()
+    later = set[int]()
+    sooner = set[int]()
     for file in load_vote_imports(session, meeting_id) if at is not None else ():
         target = later if at is not None and file.taken_at > at else sooner
         target.update(voter[0] for box in load_imported_boxes(session, file.id) for voter in box.voters)

@@ -204,7 +204,8 @@ def decide_by_majority(
     """
     base = compute_majority_base(tally, rule.base, bases)
     if rule.fraction is None:
-        base, needed = tally.expressed, compute_votes_needed(tally.expressed, HALF, True)
+        base = tally.expressed
+        needed = compute_votes_needed(tally.expressed, HALF, True)
     else:
         needed = compute_votes_needed(base, rule.fraction, rule.is_strict)
     is_reached = tally.for_count >= needed

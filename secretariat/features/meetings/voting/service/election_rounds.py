@@ -107,7 +107,8 @@ class RoundActions(VotingServiceBase):
         with self._store.read() as unit:
             round_ = unit.get(ElectionRound, round_id)
             meeting = unit.get(Meeting, unit.get(Election, round_.election_id).meeting_id)
-            now, today = self._store.clock.now(), self._today(unit)
+            now = self._store.clock.now()
+            today = self._today(unit)
             at = compute_round_end_time(unit.session, meeting, round_, round_.ballot_count, now, today)
             moment = self._load_attendance(unit, meeting, AssemblyPart.ORDINARY, at)
             voters = queries.load_electorate(unit.session, meeting, moment, round_id=round_id)
@@ -178,7 +179,9 @@ class RoundActions(VotingServiceBase):
         )
         for candidate_id in outcome.elected:
             unit.get(Candidate, candidate_id).elected_in = round_.number
-        round_.state, round_.closed_at, round_.figures = RoundState.CLOSED, when, figures.to_json()
+        round_.state = RoundState.CLOSED
+        round_.closed_at = when
+        round_.figures = figures.to_json()
         return figures
 
     def draw_lot(self, round_id: int, order: Sequence[int] = ()) -> tuple[int, ...]:
@@ -296,10 +299,13 @@ def check_only_candidates_counted(count: RoundCount, candidate_ids: set[int]) ->
 def save_round_count(unit: WriteUnit, round_: ElectionRound, count: RoundCount) -> None:
     """Replace the stored counts of an election round."""
     former = {row.candidate_id: row for row in election_queries.load_candidate_votes(unit.session, round_.id)}
-    round_.ballot_count, round_.blank_count, round_.null_count = count.ballot_count, count.blank_count, count.null_count
+    round_.ballot_count = count.ballot_count
+    round_.blank_count = count.blank_count
+    round_.null_count = count.null_count
     for candidate_id in {**count.votes, **count.against}:
         row = former.pop(candidate_id, None) or CandidateVotes(round_id=round_.id, candidate_id=candidate_id)
-        row.votes, row.against = count.votes.get(candidate_id, 0), count.against.get(candidate_id, 0)
+        row.votes = count.votes.get(candidate_id, 0)
+        row.against = count.against.get(candidate_id, 0)
         unit.add(row)
     for row in former.values():
         unit.delete(row)

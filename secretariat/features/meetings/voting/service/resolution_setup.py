@@ -319,8 +319,10 @@ def _build_resolution(
 
 def set_majority_rule(resolution: Resolution, rule: MajorityRule) -> None:
     """Copy a majority rule into a resolution's columns."""
-    resolution.base, resolution.fraction = rule.base, serialize_fraction(rule.fraction)
-    resolution.is_strict, resolution.has_casting_vote = rule.is_strict, rule.has_casting_vote
+    resolution.base = rule.base
+    resolution.fraction = serialize_fraction(rule.fraction)
+    resolution.is_strict = rule.is_strict
+    resolution.has_casting_vote = rule.has_casting_vote
     resolution.article = rule.article
 
 
@@ -328,10 +330,8 @@ def change_vote_procedure(unit: WriteUnit, meeting: Meeting, resolution: Resolut
     """Change a resolution's voting procedure, discarding all its counts except advance votes."""
     check_vote_procedure(unit, meeting, resolution, method)
     if method is not resolution.method:
-        counts, named = (
-            queries.load_count_records(unit.session, resolution.id),
-            queries.load_named_votes(unit.session, resolution.id),
-        )
+        counts = queries.load_count_records(unit.session, resolution.id)
+        named = queries.load_named_votes(unit.session, resolution.id)
         cast: list[VoteCount | NamedVote] = [*counts, *named.values()]
         for record in cast:
             if record.counted_as not in ADVANCE_CHANNELS:
@@ -428,10 +428,8 @@ class SecretBallotRequestActions(VotingServiceBase):
             unit.label(N_("Secret ballot requested for resolution {number}"), number=resolution.number)
             rules = queries.load_statutes_for_part(unit.session, meeting, resolution.part, resolution.agenda_item_id)
             attendees = self._load_attendance(unit, meeting, resolution.part, unit.now).present
-            needed, article = (
-                rules.compute_secret_ballot_threshold(len(attendees)),
-                rules.articles.get("secret_if_asked_by", ""),
-            )
+            needed = rules.compute_secret_ballot_threshold(len(attendees))
+            article = rules.articles.get("secret_if_asked_by", "")
             if needed is None:
                 raise VotingNotAllowedError(
                     N_(

@@ -87,7 +87,8 @@ class ResolutionVotingActions(VotingServiceBase):
         with self._store.read() as unit:
             resolution = unit.get(Resolution, resolution_id)
             meeting = unit.get(Meeting, resolution.meeting_id)
-            now, today = self._store.clock.now(), self._today(unit)
+            now = self._store.clock.now()
+            today = self._today(unit)
             at = resolution.closed_at or compute_vote_end_time(unit.session, meeting, resolution, now, today)
             detail = load_vote_detail(unit.session, meeting, resolution, at=at, today=today, casting=casting)
             return replace(detail, has_ended=resolution.closed_at is None and at < now)
@@ -112,7 +113,8 @@ class ResolutionVotingActions(VotingServiceBase):
                 raise AnotherVoteOpenError(N_("Another vote is open. Close it first."))
             check_resolution_votable(unit, meeting, resolution)
             check_no_pending_ruling(unit, meeting.id, build_poll_key(resolution.id, is_election=False))
-            resolution.state, resolution.opened_at = ResolutionState.OPEN, when
+            resolution.state = ResolutionState.OPEN
+            resolution.opened_at = when
 
     def recuse(self, resolution_id: int, party_id: int, reason: str = "") -> None:
         """Exclude a voter from one vote and from its majority base (CA-8)."""

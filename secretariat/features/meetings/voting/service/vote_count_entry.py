@@ -169,7 +169,8 @@ def _save_named_votes(
     for party_id, choice in choices.items():
         vote = existing.get(party_id) or NamedVote(resolution_id=resolution_id, party_id=party_id, choice=choice)
         vote.choice = choice
-        vote.votes, vote.counted_as = voters.electors[party_id].votes, voters.channels[party_id]
+        vote.votes = voters.electors[party_id].votes
+        vote.counted_as = voters.channels[party_id]
         unit.add(vote)
     recount_named_votes(unit, resolution_id, voters)
 

@@ -52,7 +52,8 @@ class FormattedCodeEdit(QLineEdit):
         self, parse: CodeParser, formatter: Callable[[Any], str] = str, *, hint: str = "", parent: QWidget | None = None
     ) -> None:
         super().__init__(parent)
-        self._parse, self._format = parse, formatter
+        self._parse = parse
+        self._format = formatter
         self.setPlaceholderText(hint)
 
     def value(self) -> Any:

@@ -69,10 +69,8 @@ class ConsentHistoryWidget(QWidget):
 
 
 def _format_consent(consent: ConsentRow) -> str:
-    given_on, quoted_text = (
-        locale_formatting.format_short_date(consent.given_on),
-        consent.wording and _("“{text}”", text=consent.wording),
-    )
+    given_on = locale_formatting.format_short_date(consent.given_on)
+    quoted_text = consent.wording and _("“{text}”", text=consent.wording)
     if consent.withdrawn_on is None:
         dates_text = _("Agreed on {date}", date=given_on)
     elif consent.withdrawn_on == consent.given_on:

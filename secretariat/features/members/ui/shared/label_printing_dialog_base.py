@@ -209,7 +209,8 @@ class LabelSheetDialog(ModalDialog):
             missing: Names of the omitted members.
             left_out: Warning shown if ``missing`` is not empty.
         """
-        self._today, self._count = today, count
+        self._today = today
+        self._count = count
         self.summary_label.setText(summary)
         self.left_out.setText(left_out)
         self.left_out.setVisible(bool(missing))

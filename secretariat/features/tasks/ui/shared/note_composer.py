@@ -53,7 +53,9 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
 
 _MAX_LINES = 4
-_ICON_MARGIN, _MARGIN, _MIN_WIDTH_FOR_TIME = 24, 2, 570
+_ICON_MARGIN = 24
+_MARGIN = 2
+_MIN_WIDTH_FOR_TIME = 570
 
 
 class NoteTextEdit(QPlainTextEdit):
@@ -68,7 +70,8 @@ class NoteTextEdit(QPlainTextEdit):
         self.setAcceptDrops(False)  # dropped files are attached to the record instead
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.document().setDocumentMargin(_MARGIN)
-        self._icon, self._key_cap = ThemedIcon("phone", parent=self), KeyCap("Ctrl+J", parent=self)
+        self._icon = ThemedIcon("phone", parent=self)
+        self._key_cap = KeyCap("Ctrl+J", parent=self)
         self.textChanged.connect(self._adjust_height)
         theme.current().changed.connect(self._adjust_height)
         self.set_large(False)
@@ -76,7 +79,8 @@ class NoteTextEdit(QPlainTextEdit):
     @property
     def line_count(self) -> int:
         """Return the number of wrapped lines at the current width, ahead of the document's layout."""
-        bounds, metrics = QRect(0, 0, self.viewport().width() - 2 * _MARGIN, 0), self.fontMetrics()
+        bounds = QRect(0, 0, self.viewport().width() - 2 * _MARGIN, 0)
+        metrics = self.fontMetrics()
         text = f"{self.toPlainText()[:TASK_SCAN_LENGTH]} "
         height = metrics.boundingRect(bounds, int(Qt.TextFlag.TextWordWrap), text).height()
         return max(1, round(height / metrics.lineSpacing()))
@@ -98,7 +102,8 @@ class NoteTextEdit(QPlainTextEdit):
         """Adjust the height, and align the icon and shortcut hint with the first line."""
         super().resizeEvent(event)
         self._adjust_height()
-        size, first = self._key_cap.sizeHint(), min(self.height(), self.fontMetrics().lineSpacing() + 18)
+        size = self._key_cap.sizeHint()
+        first = min(self.height(), self.fontMetrics().lineSpacing() + 18)
         self._key_cap.resize(size)
         self._key_cap.move(self.width() - size.width() - 8, (first - size.height()) // 2)
         self._icon.move(10, (first - self._icon.height()) // 2)
@@ -123,9 +128,12 @@ class NoteComposer(Panel):
 
     def __init__(self, context: UiContext) -> None:
         super().__init__("surface", spacing=8)
-        self._context, self.sending = context, FormSubmission(self)
+        self._context = context
+        self.sending = FormSubmission(self)
         self.party_id: int | None = None
-        self._name, self._is_large, self._is_filling = "", False, False
+        self._name = ""
+        self._is_large = False
+        self._is_filling = False
         self.is_writable = False  # whether anything may be added to the record
         self._just_saved = False  # suppresses the empty-note error if the shortcut is pressed twice
         self._contacts: Sequence[ContactRow] = ()
@@ -138,13 +146,16 @@ class NoteComposer(Panel):
         self.person = with_accessible_name(ComboField(), _("Contact person"), max_width=260)
         self.text = with_accessible_name(NoteTextEdit(), _("Note a call, a task…"))
         self.save_button = button(pgettext("verb", "Note"), "primary", icon="check", on=self.submit)
-        self.problem, self._time_label = label("", "small", tone="bad", wrap=True), label("", "small")
+        self.problem = label("", "small", tone="bad", wrap=True)
+        self._time_label = label("", "small")
         self._with_label = label(_("with"), "muted")
         self.tasks = [self._build_task_line(index) for index in range(MAX_TASKS_PER_NOTE)]
         self._feedback = wrap_layout(column(*(line for line, _label in self.tasks), self.problem, spacing=0))
         self._send = wrap_layout(row(self.save_button, KeyCap("Ctrl+Enter")))
-        self._head, self._foot = row(self.kinds, self._with_label, (self.person, 100), None, self._time_label), row()
-        self._top, self._bottom = wrap_layout(self._head), wrap_layout(self._foot)
+        self._head = row(self.kinds, self._with_label, (self.person, 100), None, self._time_label)
+        self._foot = row()
+        self._top = wrap_layout(self._head)
+        self._bottom = wrap_layout(self._foot)
         self.add(self._top, self.text, self._bottom)
         self.text.submitted.connect(self.submit)
         self.text.textChanged.connect(self._on_text_changed)
@@ -185,7 +196,8 @@ class NoteComposer(Panel):
         self.is_writable = party_id is not None and not disabled_reason
         self.setEnabled(self.is_writable)
         if party_id != self.party_id:
-            self.party_id, self._contacts = party_id, ()
+            self.party_id = party_id
+            self._contacts = ()
             self.person.set_options(())
             self._load_draft(self._context.drafts.get(self._get_draft_key(party_id)) or {})
 
@@ -209,7 +221,8 @@ class NoteComposer(Panel):
 
     def warn_of_unsaved_note(self, party_id: int) -> None:
         """Warn of an unsaved note when switching to another party, and offer to resume it."""
-        previous_id, context = self.party_id, self._context
+        previous_id = self.party_id
+        context = self._context
         if (
             previous_id is not None
             and previous_id != party_id
@@ -243,7 +256,9 @@ class NoteComposer(Panel):
         """Save the note with the previewed tasks."""
         if self.party_id is None:
             return
-        app, party_id, typed = self._context.opened, self.party_id, self.text.toPlainText()
+        app = self._context.opened
+        party_id = self.party_id
+        typed = self.text.toPlainText()
         tasks = (
             SaveTask(text=task.text, due_on=task.due_on, assignee=app.store.actor)
             for _rank, task in self._previewed_tasks
@@ -260,7 +275,8 @@ class NoteComposer(Panel):
             if self.sending.job is None and not self._just_saved:
                 self._show_error(error)
             return
-        drafts, name = self._context.drafts, self._get_draft_key(party_id)
+        drafts = self._context.drafts
+        name = self._get_draft_key(party_id)
         self.sending.forget_draft = lambda: drafts.discard(name)
         submit_form_command(
             self._context,
@@ -305,7 +321,8 @@ class NoteComposer(Panel):
         self.text.setPlainText(str(draft.get("text", "")))
         self.text.moveCursor(QTextCursor.MoveOperation.End)
         self.kinds.choose(draft.get("kind", NoteKind.CALL))
-        self._chosen_person_id, self._dismissed_tasks = draft.get("person_id"), set(draft.get("left_out", ()))
+        self._chosen_person_id = draft.get("person_id")
+        self._dismissed_tasks = set(draft.get("left_out", ()))
         self._is_filling = self._just_saved = False
         self.problem.clear()
         self._update_preview()
@@ -331,7 +348,9 @@ class NoteComposer(Panel):
     def _on_changed(self, *_args: object) -> None:
         if self._is_filling:
             return
-        drafts, name, text = self._context.drafts, self._get_draft_key(self.party_id), self.text.toPlainText()
+        drafts = self._context.drafts
+        name = self._get_draft_key(self.party_id)
+        text = self.text.toPlainText()
         if text.strip():
             drafts.save(
                 name,
@@ -350,7 +369,8 @@ class NoteComposer(Panel):
 
     def _update_preview(self) -> None:
         """Show the contact, tasks and time that would be saved."""
-        text, context = self.text.toPlainText(), self._context
+        text = self.text.toPlainText()
+        context = self._context
         person = self._guess_contact(text)
         self.person.set_value(person.person_id if person else 0)
         parsed_tasks = extract_tasks(text[:TASK_SCAN_LENGTH], context.today(), person.name if person else self._name)

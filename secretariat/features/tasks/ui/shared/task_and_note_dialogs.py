@@ -36,7 +36,8 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.name_picker import NamePicker, build_text_picker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-_TASK_DIALOG_SIZE, _UNFOLDED_SIZE = QSize(600, 360), QSize(600, 570)
+_TASK_DIALOG_SIZE = QSize(600, 360)
+_UNFOLDED_SIZE = QSize(600, 570)
 
 
 def build_colleague_picker(colleagues: Sequence[str]) -> NamePicker[str]:
@@ -118,7 +119,8 @@ def open_task_dialog(
     """
     context = page.context
     form = FormWidget()
-    app, today = context.opened, context.today()
+    app = context.opened
+    today = context.today()
     day = DateEdit(DateTense.COMING, today=lambda: today)
     party_id, name = (task.party_id, task.party) if task else party or (None, "")
     colleagues = tuple(filter(None, dict.fromkeys((app.store.actor, *colleagues))))
@@ -194,7 +196,8 @@ def open_task_dialog(
 
 def open_objective_dialog(page: Page, objective: ObjectiveRow) -> FormDialog:
     """Open a dialog to edit or delete an objective."""
-    notes, form = page.context.opened.notes, FormWidget()
+    notes = page.context.opened.notes
+    form = FormWidget()
     form.add_text("title", _("Objective"), objective.title, required=True)
     form.add_paragraphs("details", _("In a few lines"), objective.details)
     dialog = FormDialog(
@@ -218,7 +221,8 @@ def open_objective_dialog(page: Page, objective: ObjectiveRow) -> FormDialog:
 
 def open_note_dialog(page: Page, detail: MemberDetail, note: PartyNoteRow | None) -> FormDialog:
     """Open a dialog to edit a note, or the member's free-text notes field if ``note`` is None."""
-    app, text = page.context.opened, QPlainTextEdit()
+    app = page.context.opened
+    text = QPlainTextEdit()
     form = FormWidget()
     if note is None:
         form.add("notes", _("Notes"), text, value=detail.notes)

@@ -69,7 +69,8 @@ class CaptionedTextButton(RowButton):
 
     def __init__(self, tip: str, *before: QLayout, wraps: bool = True) -> None:
         super().__init__()
-        self.first, self._second = label("", wrap=True) if wraps else ElidedLabel(), label("", "small")
+        self.first = label("", wrap=True) if wraps else ElidedLabel()
+        self._second = label("", "small")
         self.first.setMinimumWidth(40)  # keeps a long word from widening the layout
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
         self.setLayout(row(*before, (column(self.first, self._second, spacing=1), 1), spacing=9, margins=(4, 4)))
@@ -90,8 +91,11 @@ class TaskLine(QWidget):
 
     def __init__(self, page: Page, task: TaskRow, *, names_party: bool) -> None:
         super().__init__()
-        self._page, self.task, self._names_party = page, task, names_party
-        self.box, self.when = QCheckBox(), label("", "small")
+        self._page = page
+        self.task = task
+        self._names_party = names_party
+        self.box = QCheckBox()
+        self.when = label("", "small")
         self.text_button = CaptionedTextButton(_("Change the task"), wraps=not names_party)
         self.party = button("", "link", compact=True, on=self._open_party, tip=_("Open the record"))
         self.meeting = button(_("Meeting"), "link", compact=True, on=self._open_meeting, tip=_("Show the meeting"))
@@ -106,7 +110,8 @@ class TaskLine(QWidget):
 
     def set_task(self, task: TaskRow, *, is_done: bool) -> None:
         """Display a task, highlighting its due date if overdue."""
-        context, self.task = self._page.context, task
+        context = self._page.context
+        self.task = task
         today = context.today()
         self.box.setChecked(is_done)
         self.box.setAccessibleName(_("Done: {task}", task=task.text))
@@ -142,7 +147,8 @@ class TaskLine(QWidget):
         if event.key() != Qt.Key.Key_Delete or not self.box.isEnabled():
             super().keyPressEvent(event)
         elif not event.isAutoRepeat():
-            context, task_id = self._page.context, self.task.id
+            context = self._page.context
+            task_id = self.task.id
             call_unless_busy(self, lambda: act(context, lambda _progress: context.opened.notes.remove_task(task_id)))
 
 
@@ -154,7 +160,9 @@ class TaskList(QWidget):
 
     def __init__(self, page: Page, *, most: int, names_party: bool = False) -> None:
         super().__init__()
-        self._page, self._most, self._names_party = page, most, names_party
+        self._page = page
+        self._most = most
+        self._names_party = names_party
         self._open_tasks: tuple[TaskRow, ...] = ()
         self._ticked: dict[int, TaskRow] = {}
         self._is_expanded = False
@@ -193,14 +201,16 @@ class TaskList(QWidget):
 
     def show_all(self, first: int | None = None) -> None:
         """Expand the list and focus the task at index ``first``, by default the first one revealed."""
-        index, self._is_expanded = len(self.lines()) if first is None else first, True
+        index = len(self.lines()) if first is None else first
+        self._is_expanded = True
         self.set_tasks(self._open_tasks)
         for line in self.lines()[index : index + 1]:
             line.text_button.setFocus()
 
     def reset(self, *, is_expanded: bool = False) -> None:
         """Forget the ticked tasks and collapse or expand the list, before showing other tasks."""
-        self._ticked, self._is_expanded = {}, is_expanded
+        self._ticked = {}
+        self._is_expanded = is_expanded
 
     def hideEvent(self, event: QHideEvent) -> None:
         """Drop the ticked tasks from the list when the user leaves it."""
@@ -239,7 +249,8 @@ def edit_focused_task(focused: QWidget | None) -> bool:
     return isinstance(line, TaskLine)
 
 
-_SHOWN_IN_LIST, _SHOWN_IN_GROUP = 3, 10
+_SHOWN_IN_LIST = 3
+_SHOWN_IN_GROUP = 10
 
 
 @dataclass(frozen=True, slots=True)
@@ -256,7 +267,8 @@ class TaskGroupView(QWidget):
         super().__init__()
         self._page = page
         self._objective: ObjectiveRow | None = None
-        self.title, self.details = label("", "sub", wrap=True), label("", "small", wrap=True)
+        self.title = label("", "sub", wrap=True)
+        self.details = label("", "small", wrap=True)
         self.count = Pill("", "accent", small=True)
         self.edit = icon_button("edit", _("Edit the objective"), on=self._edit_objective)
         self.list = TaskList(page, most=_SHOWN_IN_GROUP, names_party=True)
